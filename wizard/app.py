@@ -122,12 +122,13 @@ def _make_offer(
 
 
 def _complete_offer(sizer: Callable[[], Sizer], offer: Offer, record: Project, order: Order | None = None) -> Offer:
-    from wizard.flow.document_defaults import export_needs
+    from wizard.flow.document_defaults import export_needs, with_workbook_for_vms
     from wizard.flow.export.preparing import complete_offer
 
     if order is None:
         return complete_offer(offer, record, sizer().size)
-    return complete_offer(offer, record, sizer().size, export_needs(order, offer.mode, offer.view))
+    needs = export_needs(with_workbook_for_vms(order, offer), offer.mode, offer.view)
+    return complete_offer(offer, record, sizer().size, needs)
 
 
 def _write_order(

@@ -6,7 +6,7 @@ Text in blocks is already translated; numbers stay typed until a renderer format
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import date
 from decimal import Decimal
 from fractions import Fraction
@@ -113,6 +113,8 @@ class Column:
     strong: bool = False
     is_framed: bool = False
     """Whether it is the chosen one of the columns that a table compares."""
+    gutter: float = 0.0
+    """Free space at its right edge in the PDF, which keeps two columns of sentences apart [pt]."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -126,6 +128,8 @@ class Row:
     """The link target of each cell, such as the calculation of a figure."""
     note: str = ""
     """A second, quiet line in one cell."""
+    second_note: str = field(default="", kw_only=True)
+    """A further quiet line below the note."""
     keep_with_previous: bool = False
     """Whether no page may begin with this row. That always holds for a sum, and after a heading."""
 

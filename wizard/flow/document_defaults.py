@@ -2,20 +2,26 @@
 
 from __future__ import annotations
 
+from collections.abc import Collection
+from dataclasses import replace
+
 from wizard.documents.offer.editions import (
     DEFAULT_CHAPTERS,
     OFFER_EDITIONS,
     OPTIONAL_CHAPTERS,
+    WORK_SCOPE_CHAPTERS,
     Edition,
     current_chapters,
+    default_chapters,
     document_of,
     has_chapter_choice,
+    has_vm_table,
     is_bill,
     shows_amounts,
 )
 from wizard.flow.export_options import ExportNeeds, Order
 from wizard.model.inputs.offer_terms import OfferMode
-from wizard.model.sales.offer import OfferView
+from wizard.model.sales.offer import Offer, OfferView
 from wizard.persistence.settings import Settings, read_settings, update_settings
 
 _SAVED_OFFER = "short"
@@ -33,12 +39,40 @@ def resolve_edition(order: Order, mode: OfferMode) -> tuple[Edition, frozenset[s
     if order.chapters is not None:
         return edition, order.chapters
     if mode == "tender" or not has_chapter_choice(edition) or edition == "complete":
-        return edition, DEFAULT_CHAPTERS[edition]
+        return edition, default_chapters(edition, mode)
     settings = read_settings()
     name = (settings.document or _SAVED_OFFER) if edition == "offer" else edition
     if name in settings.chapters:
-        return edition, current_chapters(settings.chapters[name])
+        return edition, _chapters_from_saved(edition, settings.chapters[name])
     return edition, _UNCHANGED_CHAPTERS.get(name, DEFAULT_CHAPTERS[edition])
+
+
+def _chapters_from_saved(edition: Edition, saved: Collection[str]) -> frozenset[str]:
+    """Return the chapters of a saved choice. One that is older than the scope of work has not omitted it."""
+    chapters = current_chapters(saved)
+    if document_of(edition) != "offer":
+        return chapters
+    return chapters.union(name for name in WORK_SCOPE_CHAPTERS if _omitted(name) not in saved)
+
+
+def _chapters_to_save(edition: Edition, chapters: frozenset[str]) -> tuple[str, ...]:
+    names = set(chapters - WORK_SCOPE_CHAPTERS)
+    if document_of(edition) == "offer":
+        names.update(map(_omitted, WORK_SCOPE_CHAPTERS - chapters))
+    return tuple(sorted(names))
+
+
+def _omitted(chapter: str) -> str:
+    return f"no-{chapter}"
+
+
+def with_workbook_for_vms(order: Order, offer: Offer) -> Order:
+    """Return the order with the workbook, if its pages refer to that for the list of the VMs."""
+    has_pages = "pdf" in order.kinds or "docx" in order.kinds
+    is_too_long = offer.work_scope is not None and offer.work_scope.is_too_long_to_print
+    if has_pages and is_too_long and "xlsx" not in order.kinds and has_vm_table(*resolve_edition(order, offer.mode)):
+        return replace(order, kinds=(*order.kinds, "xlsx"))
+    return order
 
 
 def export_needs(order: Order, mode: OfferMode, view: OfferView) -> ExportNeeds:
@@ -89,7 +123,7 @@ def save_edition(edition: Edition, chapters: frozenset[str]) -> None:
     def update(settings: Settings) -> Settings:
         custom = {other: saved for other, saved in settings.chapters.items() if other != name}
         if chapters != _UNCHANGED_CHAPTERS[name]:
-            custom[name] = tuple(sorted(chapters))
+            custom[name] = _chapters_to_save(edition, chapters)
         document = name if edition in OFFER_EDITIONS else settings.document
         return settings.model_copy(update={"document": document, "chapters": custom})
 

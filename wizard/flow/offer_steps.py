@@ -39,6 +39,7 @@ from wizard.flow.offer.send_checks import (
     check_vendor_and_terms,
     redact_cost_blockers,
 )
+from wizard.flow.offer.service_scope import check_service_texts
 from wizard.flow.offer.survey_remarks import check_survey_answers
 from wizard.flow.offer.tax_question import check_tax
 from wizard.flow.offer.totals import (
@@ -207,6 +208,7 @@ def checked_offer(
         *text_remarks,
         *_about("prices", check_customer_prices(offer, lines, validity)),
         *_about("prices", check_doubtful_prices(offer)),
+        *_about("prices", check_service_texts(offer)),
         *check_edits_against_sizing(terms, offer.sized.bill, lines),
         *_about("tax", check_tax(offer)),
         *check_open_questions(offer),

@@ -19,7 +19,14 @@ from wizard.model.inputs.brand import (
     BrandTextKind,
     CommercialTermKind,
 )
-from wizard.model.inputs.offer_terms import EMPTY_PARTICULARS, NumberPrefix, Particulars, VendorContact
+from wizard.model.inputs.offer_terms import (
+    EMPTY_PARTICULARS,
+    NumberPrefix,
+    Particulars,
+    ScopePart,
+    ServiceKey,
+    VendorContact,
+)
 from wizard.model.values.country import PaperSize
 from wizard.model.values.faults import FileFault, sanitise_line
 from wizard.model.values.text import Text
@@ -67,6 +74,7 @@ class _BrandConfig(_FrozenModel):
     number_prefix: NumberPrefix = ""
     contact: VendorContact = VendorContact()
     conditions: dict[str, dict[CommercialTermKind, _LongText]] = Field(default_factory=dict)
+    services: dict[str, dict[ServiceKey, dict[ScopePart, _LongText]]] = Field(default_factory=dict)
 
 
 _BRAND_ADAPTER = TypeAdapter(_BrandConfig)
@@ -119,6 +127,7 @@ def _company_details(config: _BrandConfig) -> Brand:
         paper_size=config.paper_size,
         number_prefix=config.number_prefix,
         contact=config.contact,
+        service_texts=_read_service_texts(config),
         conditions={
             (code, name): text for code, conditions in config.conditions.items() for name, text in conditions.items()
         },
@@ -126,7 +135,7 @@ def _company_details(config: _BrandConfig) -> Brand:
 
 
 def _validate_languages(config: _BrandConfig, path: Path) -> None:
-    for table, codes in (("texts", config.texts), ("conditions", config.conditions)):
+    for table, codes in (("texts", config.texts), ("conditions", config.conditions), ("services", config.services)):
         for code in codes:
             if code not in LANGUAGES:
                 place = f"{table}.{sanitise_line(code, 20)}"
@@ -310,6 +319,8 @@ def _render_toml(brand: Brand, names: dict[str, str]) -> str:
         lines += _toml_entries(
             {key: brand.conditions.get((code, key), "") for key in COMMERCIAL_TERM_KINDS}, "", f"[conditions.{code}]"
         )
+        for service, parts in _service_texts_in(brand, code).items():
+            lines += _toml_entries(parts, "", f"[services.{code}.{service}]")
         texts = [
             f"{slot} = {_toml_string(names[f'{code}.{slot}'])}"
             for slot in BRAND_TEXT_KINDS
@@ -317,6 +328,22 @@ def _render_toml(brand: Brand, names: dict[str, str]) -> str:
         ]
         lines += ["", f"[texts.{code}]", *texts] if texts else []
     return "\n".join(lines) + "\n"
+
+
+def _service_texts_in(brand: Brand, language: str) -> dict[str, dict[str, str]]:
+    by_service: dict[str, dict[str, str]] = {}
+    for (code, service, part), text in brand.service_texts.items():
+        if code == language:
+            by_service.setdefault(service, {})[part] = text
+    return by_service
+
+
+def _read_service_texts(config: _BrandConfig) -> dict[tuple[str, str, ScopePart], str]:
+    texts: dict[tuple[str, str, ScopePart], str] = {}
+    for code, services in config.services.items():
+        for service, parts in services.items():
+            texts |= {(code, service, part): text for part, text in parts.items()}
+    return texts
 
 
 def _toml_entries(values: dict[str, str], *header: str) -> list[str]:

@@ -35,6 +35,7 @@ from wizard.flow.export.revisions import freeze_revision
 from wizard.flow.export_options import FILE_KINDS, REQUEST_KINDS, Order
 from wizard.flow.offer import position_edits
 from wizard.flow.offer.customer_view import requirements_only
+from wizard.flow.offer.service_scope import sold_services
 from wizard.flow.offers import make_offer
 from wizard.flow.prices.part_edits import confirm_subscription_prices
 from wizard.flow.prices.price_list_import import import_price_list, with_prices
@@ -72,6 +73,20 @@ def test_the_other_documents_contain_no_vendor_secrets(edition, kinds):
     offer = build_full_offer(project, sizer.size(project, DAY), sizer.size, on=DAY, view=view)
     for name, content in order_contents(offer, ENGLISH, Order(kinds=kinds, edition=edition)).items():
         assert find_secrets(extract_all_texts(name, content)) == set(), name
+
+
+def test_scope_of_work_has_no_vendor_secrets():
+    """A seller's text stores the facts of its item, which has a purchase price and a supplier."""
+    sizer = sizer_with_secrets()
+    project = project_with_secrets()
+    assessment = sizer.size(project, DAY)
+    (service,) = sold_services(make_offer(project, assessment, on=DAY, view="internal"))
+    project = position_edits.change_position(project, service.line, we_do=service.written_now("We rack it."))
+    offer = make_offer(project, assessment, on=DAY)
+    for name, content in order_contents(offer, ENGLISH, Order(("pdf", "docx", "xlsx"), "offer")).items():
+        texts = extract_all_texts(name, content)
+        assert any(("sized for" if name.endswith(".xlsx") else "We rack it.") in text for text in texts), name
+        assert find_secrets(texts) == set(), name
 
 
 def test_server_blocks_and_order_list_show_selling_prices_only(tmp_path):

@@ -1,11 +1,13 @@
-"""Imported VM names reach a customer's file only if the offer attaches the VM list."""
+"""Imported VM names reach a customer's file only in the offer's VM table, unless the offer attaches the VM list."""
 
 from __future__ import annotations
 
+import io
 import re
 from dataclasses import replace
 from datetime import date
 
+import openpyxl
 import pytest
 
 from tests.support.flow.secrets import extract_all_texts
@@ -22,6 +24,7 @@ from wizard.flow.inventory import importing
 from wizard.flow.inventory.regrouping import with_choices, with_own_rows
 from wizard.flow.offer.customer_view import customer_project
 from wizard.flow.offers import make_offer
+from wizard.flow.project.pseudonyms import pseudonymise_project
 from wizard.flow.quoting import order_contents, project_attachment
 from wizard.flow.results.drill import with_drill_results
 from wizard.flow.sizing import bundled_sizer
@@ -31,6 +34,7 @@ from wizard.model.inputs.revisions import is_unchanged_since_sent
 from wizard.model.inputs.vm_aliases import imported_names, vm_aliases
 from wizard.model.inputs.workload import GuestGroup, Obstacle, Workload
 from wizard.model.results.assessment import ASSESSMENT_ADAPTER
+from wizard.model.sales.vm_counts import vm_counts
 from wizard.model.values.text import ENGLISH
 from wizard.model.values.units import GIB
 from wizard.persistence.languages import language
@@ -81,6 +85,11 @@ def project(tmp_path):
     return with_answers(imported, {"workload.groups": groups, "offer.vendor": "Example IT"})
 
 
+@pytest.fixture
+def unlisted(project):
+    return with_answers(project, {"offer.list_vms_by_name": False})
+
+
 def size(project, on=DAY, **options):
     return bundled_sizer().size(project, on, **options)
 
@@ -105,8 +114,8 @@ def render(offer, code="en", **order):
 
 
 @pytest.mark.slow
-def test_no_edition_or_format_has_a_name_after_a_sent_revision(project):
-    first = sent(project)
+def test_no_edition_or_format_has_a_name_after_a_sent_revision(unlisted):
+    first = sent(unlisted)
     changed = with_answers(first, {"workload.groups": first.workload.groups[:-1], "workload.years": 4})
     explored = bundled_sizer().explore(changed, size(changed))
     internal = make_offer(changed, explored, on=DAY, view="internal")
@@ -126,8 +135,8 @@ def test_no_edition_or_format_has_a_name_after_a_sent_revision(project):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("variant", VARIANTS)
-def test_findings_and_failures_have_no_name(project, variant):
-    contents = render(full_offer(with_answers(project, VARIANTS[variant])))
+def test_findings_and_failures_have_no_name(unlisted, variant):
+    contents = render(full_offer(with_answers(unlisted, VARIANTS[variant])))
     assert files_with(NAME, contents) == set()
     # Only the project inside the PDF has the aliases.
     assert all(name.endswith(".pdf") for name in files_with("VM #", contents))
@@ -184,6 +193,34 @@ def test_reopened_pdf_gives_the_same_offer_and_is_still_as_sent(project):
     again = make_offer(draft, size(draft), on=DAY)
     assert (again.total_net, again.sized.configuration) == (offer.total_net, offer.sized.configuration)
     assert again.assessment.fingerprint == offer.assessment.fingerprint
+
+
+@pytest.mark.slow
+def test_only_the_offers_pages_and_one_sheet_have_the_names(project):
+    frozen = sent(with_answers(project, {"workload.groups": project.workload.groups[1:], "existing.servers": None}))
+    offer = make_offer(frozen, size(frozen), on=DAY)
+    contents = render(offer, edition="offer", kinds=("pdf", "docx", "xlsx", "csv", "json"))
+    assert {name.rpartition(".")[2] for name in files_with(NAME, contents)} == {"pdf", "docx", "xlsx"}
+    left_out = offer.work_scope.vm_sections[0]
+    assert (left_out.fate, left_out.rows[0].names) == ("left-out", ("quokka-db",))
+    assert NAME.encode() not in project_attachment(offer, ENGLISH).content
+    book = openpyxl.load_workbook(io.BytesIO(next(data for name, data in contents.items() if name.endswith(".xlsx"))))
+    assert [sheet.title for sheet in book if NAME in str(list(sheet.values))] == ["VMs"]
+    for edition, kind in (("bill", "xlsx"), ("request", "xlsx"), ("annex", "xlsx"), ("bill", "docx")):
+        assert files_with(NAME, render(offer, kinds=(kind,), edition=edition)) == set(), edition
+
+
+@pytest.mark.slow
+def test_reopened_pdf_has_only_totals_and_a_pseudonymised_copy_has_pseudonyms(project):
+    project = with_answers(project, {"workload.groups": project.workload.groups[1:]})
+    offer, reopened, pseudonymised = (
+        make_offer(version, size(version, offered_only=True), on=DAY)
+        for version in (project, customer_project(project), pseudonymise_project(project)[0])
+    )
+    assert vm_counts(offer) == vm_counts(reopened) == vm_counts(pseudonymised)
+    assert (vm_counts(offer).left_out, reopened.work_scope.vm_row_count) == (1, 0)
+    assert pseudonymised.work_scope.vm_row_count == offer.work_scope.vm_row_count
+    assert NAME not in repr(pseudonymised.work_scope)
 
 
 def test_copy_for_another_customer_has_no_name(project):

@@ -5,11 +5,13 @@ from __future__ import annotations
 import pytest
 from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest
+from PySide6.QtWidgets import QPushButton
 
 from tests.support.ui.at_offer import open_documents
 from tests.support.ui.offer_page import items_tab
 from tests.support.ui.offer_totals import edit_cell
 from tests.support.ui.person import Person
+from wizard.model.inputs.answers import with_answer
 from wizard.ui.offer.items.grid_model import COLUMN_NUMBERS
 
 pytestmark = pytest.mark.slow
@@ -41,6 +43,28 @@ def test_services_are_one_undo_step_and_the_rate_is_remembered(person: Person) -
     items_tab(person).add_menu.propose_action.trigger()
     person.wait()
     assert rates(person) == {990}
+
+
+def test_a_service_text_is_edited_confirmed_and_saved_as_the_standard(person: Person) -> None:
+    tab = items_tab(person)
+    tab.add_menu.propose_action.trigger()
+    person.wait()
+    tab.grid.setCurrentIndex(tab.model.index(tab.model.rowCount() - 1, 0))
+    person.click(person.found(QPushButton, "position-details"))
+    texts = tab.details.service_texts
+    editor = texts.editors["you_do"]
+    assert editor.edit.toPlainText().startswith("Sie stellen den Raum.")
+    editor.edit.setPlainText("You provide the laptops.")
+    person.wait()
+    person.session.apply_change(with_answer(person.session.project, "customer.language", "en"), editor.name)
+    person.wait()
+    assert editor.note.isVisible()
+    assert not texts.remember.button.isVisible()
+    person.click(editor.confirm_button)
+    assert not editor.note.isVisible()
+    person.click(texts.remember.button)
+    (saved,) = person.session.services.vendor_details("en").service_texts
+    assert (saved.service, saved.part, saved.text) == ("training", "you_do", "You provide the laptops.")
 
 
 def test_the_example_rate_is_counted_and_reached_like_other_example_prices(person: Person) -> None:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from typing import Literal, cast
 
+from wizard.model.inputs.offer_terms import OfferMode
 from wizard.model.values.text import Text
 
 DocumentKind = Literal["bill", "request", "offer", "annex", "self-assessment"]
@@ -34,9 +35,15 @@ FILE_NAME_LABELS: Mapping[Edition, Text] = {
 EARLIER_OFFER_LABEL = Text("technical")
 """Marks the files of ``offer`` in revisions that were sent before version 0.4.0."""
 
+SERVICES_CHAPTER = "services"
+VMS_CHAPTER = "vms"
+WORK_SCOPE_CHAPTERS = frozenset((SERVICES_CHAPTER, VMS_CHAPTER))
+"""The two parts of “Scope of work”, which no document but the offer has."""
 OPTIONAL_CHAPTERS: Mapping[str, Text] = {
     "letter": Text("Cover letter"),
     "contents": Text("Contents"),
+    SERVICES_CHAPTER: Text("Scope of the services"),
+    VMS_CHAPTER: Text("Table of the VMs"),
     "glance": Text("Capacity and ports"),
     "running": Text("Multi-year costs"),
     "software": Text("Free software"),
@@ -57,18 +64,30 @@ EARLIER_CHAPTERS: Mapping[str, str] = {"comparing": "glance"}
 INTERNAL_CHAPTERS = frozenset(("topologies", "imports"))
 """What no customer's file has unless the user includes it."""
 
-_OFFER_CHAPTERS = frozenset(("letter", "glance", "software"))
+_OFFER_CHAPTERS = frozenset(("letter", "glance", "software")) | WORK_SCOPE_CHAPTERS
 PRICE_CHAPTERS = frozenset(("running", "topologies", "prices"))
 DEFAULT_CHAPTERS: Mapping[Edition, frozenset[str]] = {
     "bill": frozenset(("glance",)),
     "request": frozenset(("glance",)),
     "offer": _OFFER_CHAPTERS,
     "short": _OFFER_CHAPTERS,
-    "purchasing": frozenset(("letter", "glance", "running", "prices")),
+    "purchasing": frozenset(("letter", "glance", "running", "prices")) | WORK_SCOPE_CHAPTERS,
     "complete": frozenset(OPTIONAL_CHAPTERS),
     "annex": frozenset(("glance", "drill", "cabling", "assumptions")),
     "self-assessment": frozenset(("glance",)),
 }
+
+
+def default_chapters(edition: Edition, mode: OfferMode) -> frozenset[str]:
+    """Return the chapters that nobody has to ask for. In a bid, the limits of a scope could contradict the tender."""
+    if mode == "tender":
+        return DEFAULT_CHAPTERS[edition] - WORK_SCOPE_CHAPTERS
+    return DEFAULT_CHAPTERS[edition]
+
+
+def has_vm_table(edition: Edition, chapters: frozenset[str]) -> bool:
+    """Return whether the files of an edition list the VMs."""
+    return document_of(edition) == "offer" and VMS_CHAPTER in chapters
 
 
 def shows_amounts(edition: Edition, chapters: frozenset[str] | None) -> bool:

@@ -15,10 +15,10 @@ from wizard.documents.drawings.scene import TextMeasurer
 from wizard.documents.formatting import MAX_SENTENCE_LENGTH, Formatter, truncate_line
 from wizard.documents.offer.bill_titles import BillTitles
 from wizard.documents.offer.editions import (
-    DEFAULT_CHAPTERS,
     OFFER_EDITIONS,
     DocumentKind,
     Edition,
+    default_chapters,
     document_of,
     is_bill,
     shows_amounts,
@@ -78,7 +78,7 @@ class DocumentSource:
         if chapter == "topologies" and self.is_bid:
             return False
         if self.chapters is None:
-            return chapter in DEFAULT_CHAPTERS[self.edition]
+            return chapter in default_chapters(self.edition, self.offer.mode)
         return chapter in self.chapters
 
     @property

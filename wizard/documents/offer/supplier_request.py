@@ -40,6 +40,7 @@ def supplier_request(offer: Offer, language: Language) -> Offer:
         view="customer",
         at_cost=False,
         costing=None,
+        work_scope=None,
     )
 
 

@@ -61,8 +61,8 @@ def add_table_block(file: Any, block: Table, language: Language, fill: str) -> N
         add_row(table, *headers, fill=fill, keep_with_next=True)._tr.trPr.append(xml_element("tblHeader"))
     for row, following, row_texts in zip(block.rows, (*block.rows[1:], None), texts, strict=True):
         cells = [[(text, _cell_style(column, row))] for text, column in zip(row_texts, block.columns, strict=False)]
-        if row.note:
-            cells[min(block.note_column, len(cells) - 1)].append((row.note, "Cell Quiet"))
+        for note in filter(None, (row.note, row.second_note)):
+            cells[min(block.note_column, len(cells) - 1)].append((note, "Cell Quiet"))
         add_row(
             table,
             *cells,

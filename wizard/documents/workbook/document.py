@@ -21,6 +21,7 @@ from wizard.documents.offer.editions import (
     INTERNAL_CHAPTERS,
     PRICE_CHAPTERS,
     Edition,
+    has_vm_table,
     is_bill,
     shows_amounts,
 )
@@ -28,6 +29,7 @@ from wizard.documents.offer.option_comparison import COMPARISON_TITLE
 from wizard.documents.offer.source import DocumentSource
 from wizard.documents.offer.supplier_request import supplier_request
 from wizard.documents.offer.titles import format_document_name
+from wizard.documents.offer.work_scope import VM_SHEET_TITLE
 from wizard.documents.package_price import apply_package_price
 from wizard.documents.progress import ProgressCallback, StagedProgress
 from wizard.documents.workbook.backup import write_backup_sheet, write_replication_sheet
@@ -57,6 +59,7 @@ from wizard.documents.workbook.text_sheets import (
     write_parts_sheet,
     write_prerequisites_sheet,
 )
+from wizard.documents.workbook.vms import write_vm_sheet
 from wizard.documents.workbook.writer import FONT, Workbook, WorkbookWriter, Worksheet
 from wizard.model.sales.offer import Offer
 from wizard.model.values.text import Language, Text
@@ -145,7 +148,8 @@ def workbook(
         write_sizing_sheet(book)
         write_prerequisites_sheet(book)
     elif book.source.shows_amounts:
-        _write_offer_sheets(book, shows_all=edition in ("annex", "complete"))
+        shows_all = edition in ("annex", "complete")
+        _write_offer_sheets(book, shows_all=shows_all, lists_vms=has_vm_table(edition, chapters))
     else:
         write_parts_sheet(book)
         _write_technical_sheets(book, with_unnamed=True)
@@ -191,12 +195,14 @@ def _add_summary_sheet(book: WorkbookWriter) -> Worksheet:
     return sheet
 
 
-def _write_offer_sheets(book: WorkbookWriter, *, shows_all: bool) -> None:
+def _write_offer_sheets(book: WorkbookWriter, *, shows_all: bool, lists_vms: bool) -> None:
     source = book.source
     # A customer gets a hidden sheet only because scripts read its named cells.
     with_unnamed = shows_all or source.is_internal
     summary = _add_summary_sheet(book)
     bill_refs = _write_bill_sheets(book, with_options=with_unnamed)
+    if lists_vms:
+        write_vm_sheet(book)
     write_option_comparison_sheet(book)
     _write_technical_sheets(book, with_unnamed=with_unnamed)
     write_running_costs_sheet(book, bill_refs)
@@ -232,7 +238,7 @@ def _hide_technical_sheets(book: WorkbookWriter) -> list[str]:
     """Leave the commercial sheets visible, and return the names of the others."""
     offer = book.source.offer
     titles = [Text("Summary"), Text("Bill"), Text("Order list"), Text("Sizing"), Text("Internal costing")]
-    titles += (PREREQUISITES_SHEET_TITLE, COMPARISON_TITLE, CASE_TITLE)
+    titles += (PREREQUISITES_SHEET_TITLE, COMPARISON_TITLE, CASE_TITLE, VM_SHEET_TITLE)
     if _has_items_outside_total(offer):
         titles.append(Text("Options"))
     visible_names = set(map(book.sheet_name, titles))

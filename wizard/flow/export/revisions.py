@@ -8,6 +8,7 @@ from wizard.flow.offer.currency import at_prices_of, with_entered_currency
 from wizard.flow.offer.revision_labels import is_last_sent_offer
 from wizard.flow.offer.send_checks import group_remarks_by_reason
 from wizard.flow.offer.sent_prices import sent_terms
+from wizard.flow.offer.service_scope import check_text_language
 from wizard.flow.offer.services import with_current_services
 from wizard.flow.project.answers import validated_copy
 from wizard.flow.project.concessions import with_shown_concessions
@@ -48,6 +49,8 @@ def freeze_revision(project: Project, offer: Offer, language: Language) -> Proje
         See :func:`check_sendable`.
     """
     check_sendable(project, offer)
+    if foreign_texts := tuple(check_text_language(offer, language.code)):
+        raise InputFault(*(Text("offer: {reason}", reason=text) for text in foreign_texts))
     number = project.offer.number or offer.number
     currency = offer.assessment.catalogue_currency or offer.currency
     project = with_entered_currency(at_prices_of(project, offer.assessment), currency)

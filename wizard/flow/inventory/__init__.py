@@ -8,5 +8,6 @@ carried over VM by VM.
 Revisions and customer files keep the notes, but not the VMs. Unless ``offer.attach_vm_list`` is set, customer files
 hold an alias for each imported name (``model/inputs/vm_aliases.py``). The assessment keeps the real names: a text holds
 them as ``VmNames``, which ``DocumentSource`` renders as a count. The fingerprint uses the aliases, so a reopened PDF
-has the same one.
+has the same one. The one exception is ``Offer.work_scope``, whose VM table names the VMs on the offer's pages and in
+one sheet of its workbook.
 """

@@ -49,7 +49,13 @@ def _printed_texts(offer: Offer) -> Iterator[tuple[Text, str]]:
     yield Text("Your company"), offer.vendor
     yield Text("Terms"), terms.model_dump_json(exclude={"vendor", "positions", "edits", "server_prices"})
     yield Text("Sites"), "".join(site.name for site in project.sites)
-    yield Text("VM names"), "".join(group.name for group in project.workload.groups)
+    vm_names = [group.name for group in project.workload.groups]
+    if offer.work_scope is not None:
+        for section in offer.work_scope.vm_sections:
+            vm_names += (name for row in section.rows for name in row.names)
+    yield Text("VM names"), "".join(vm_names)
+    for position in project.offer.positions:
+        yield Text("Scope of work"), "".join(position.scope_texts)
     yield Text("Existing servers"), "".join(server.name for server in project.existing.servers)
     yield Text("Your tender responses"), "".join(answer.model_dump_json() for answer in project.tender)
     for line in offer.lines:

@@ -27,6 +27,8 @@ def automatic_offer_number(offer: Offer) -> str:
     )
     texts = [(edit.key, edit.text) for edit in offer.project.offer.edits if edit.text]
     texts += ((position.id, position.text) for position in offer.project.offer.positions)
+    for position in offer.project.offer.positions:
+        texts += ((position.id, text) for text in position.scope_texts)
     content: list[object] = [offer.assessment.fingerprint, offer.topology, terms, offer.vendor]
     content += [*offer.contact.said, offer.vat.gross, *texts]
     for line in offer.lines:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from collections import Counter
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from decimal import Decimal
@@ -48,7 +49,7 @@ def estimate_service_days(project: Project, hardware: Configuration, rules: Rule
 
     Nodes that already run Proxmox VE need neither installation nor migration, unless their cluster is converted.
     """
-    clusters = list(zip(hardware.clusters, find_running_clusters(hardware, project, rules), strict=True))
+    clusters = _with_running_clusters(project, hardware, rules)
     is_new_to_proxmox = any(running is None for _, running in clusters)
     installation = _installation_days(project, hardware, clusters, rules)
     has_other_backup = bool(project.backup_product) or (project.asks_for_backup and not project.allows_backup_server)
@@ -57,8 +58,7 @@ def estimate_service_days(project: Project, hardware: Configuration, rules: Rule
     if not installation:
         return {}
 
-    rebuilt = [cluster for cluster, running in clusters if running is None or running.converts]
-    moved = _groups_to_migrate(project, rebuilt)
+    moved = _groups_to_migrate(project, clusters)
     days = {
         "installation": _round_to_half(installation),
         "migration": _round_to_half(_migration_days(moved, rules)),
@@ -70,6 +70,41 @@ def estimate_service_days(project: Project, hardware: Configuration, rules: Rule
     management = (design + Fraction(sum(days.values()))) * rules("services.management_share")
     days = {"design": _round_to_half(design + management), **days}
     return {key: number for key, number in days.items() if number}
+
+
+def _with_running_clusters(
+    project: Project, hardware: Configuration, rules: Rulebook
+) -> list[tuple[ClusterConfiguration, RunningCluster | None]]:
+    return list(zip(hardware.clusters, find_running_clusters(hardware, project, rules), strict=True))
+
+
+def offer_rules(offer: Offer) -> Rulebook:
+    """Return the rules by which the services of an offer are estimated."""
+    return bundled_rulebook().with_changes(offer.project.rules)
+
+
+def migrated_groups(offer: Offer) -> list[GuestGroup]:
+    """Return the VMs that a migration in this offer covers, counting every branch."""
+    project = offer.project
+    clusters = _with_running_clusters(project, offer.design.configuration, offer_rules(offer))
+    # If no cluster is built, a migration that the seller has added can only mean all VMs.
+    return _groups_to_migrate(project, clusters) or list(with_site_settings_in_groups(project).workload.groups)
+
+
+def count_installed_equipment(offer: Offer) -> Counter[str]:
+    """Count the main equipment that the days for the installation include, in all branches."""
+    project = offer.project
+    counts = Counter[str]()
+    for cluster, running in _with_running_clusters(project, offer.design.configuration, offer_rules(offer)):
+        branches = branch_count(project, cluster.site)
+        builds_cluster = running is None or running.converts
+        switches = (switch for switch_set in cluster.switch_sets for switch in switch_set.switches)
+        counts["nodes"] += branches * sum(group.count for group in cluster.groups if builds_cluster or not group.owned)
+        counts["ceph"] += branches if builds_cluster and storage_family(cluster.topology) == "ceph" else 0
+        counts["arrays"] += branches if cluster.array is not None and not cluster.array.chassis.owned else 0
+        counts["switches"] += branches * sum(switch.count for switch in switches if not switch.owned)
+    counts["backup_servers"] = offer.design.new_backup_servers
+    return counts
 
 
 def _installation_days(
@@ -90,8 +125,11 @@ def _installation_days(
     return days
 
 
-def _groups_to_migrate(project: Project, rebuilt: Sequence[ClusterConfiguration]) -> list[GuestGroup]:
+def _groups_to_migrate(
+    project: Project, clusters: Sequence[tuple[ClusterConfiguration, RunningCluster | None]]
+) -> list[GuestGroup]:
     """Return the VMs at the sites of the clusters that are built or converted."""
+    rebuilt = [cluster for cluster, running in clusters if running is None or running.converts]
     sites: set[str | None] = set()
     for cluster in rebuilt:
         sites.add(cluster.site or None)

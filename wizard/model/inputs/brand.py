@@ -6,13 +6,19 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 from typing import Literal, get_args
 
-from wizard.model.inputs.offer_terms import EMPTY_PARTICULARS, Particulars, VendorContact
+from wizard.model.inputs.offer_terms import (
+    EMPTY_PARTICULARS,
+    Particulars,
+    ScopePart,
+    StandardServiceText,
+    VendorContact,
+)
 from wizard.model.values.country import PaperSize
 
 BrandTextKind = Literal["letter", "introduction", "software", "terms", "closing"]
 BRAND_TEXT_KINDS: tuple[BrandTextKind, ...] = get_args(BrandTextKind)
 """Texts a partner can supply: cover letter, introduction, note on free software, terms and closing page."""
-CommercialTermKind = Literal["delivery", "payment", "warranty"]
+CommercialTermKind = Literal["delivery", "payment", "warranty", "service_terms"]
 COMMERCIAL_TERM_KINDS: tuple[CommercialTermKind, ...] = get_args(CommercialTermKind)
 
 
@@ -48,7 +54,9 @@ class Brand:
     tax_number: str = ""
     contact: VendorContact = field(default_factory=VendorContact)
     conditions: Mapping[tuple[str, CommercialTermKind], str] = field(default_factory=dict)
-    """Delivery, payment and warranty terms by language and kind."""
+    """Delivery, payment, warranty and service terms by language and kind."""
+    service_texts: Mapping[tuple[str, str, ScopePart], str] = field(default_factory=dict)
+    """The partner's standard texts by language, service and part."""
     tax_name: str = ""
     paper_size: PaperSize | None = None
     number_prefix: str = ""
@@ -63,16 +71,24 @@ class Brand:
             "tax_name": self.tax_name,
             "paper_size": self.paper_size,
             "number_prefix": self.number_prefix,
+            "service_texts": tuple(
+                StandardServiceText(service=service, part=part, text=text)
+                for (code, service, part), text in self.service_texts.items()
+                if code == language and text
+            ),
         }
         # Fall back on terms in other languages; those in the requested language are applied last and win.
         for code, name in sorted(self.conditions, key=lambda key: (key[0] == language, key)):
-            defaults[name] = self.conditions[code, name]
+            # The service terms have a default in every language, which is better than a foreign text.
+            if code == language or name != "service_terms":
+                defaults[name] = self.conditions[code, name]
         return EMPTY_PARTICULARS.model_copy(update=defaults)
 
     def with_particulars(self, details: Particulars, language: str) -> Brand:
         """Return the branding with the details that are specified; their terms apply to ``language``."""
         merged = details.over(self.particulars(language))
         terms = {(language, kind): text for kind in COMMERCIAL_TERM_KINDS if (text := getattr(details, kind).strip())}
+        service_texts = {(language, saved.service, saved.part): saved.text for saved in details.service_texts}
         return replace(
             self,
             name=merged.vendor,
@@ -83,6 +99,7 @@ class Brand:
             paper_size=merged.paper_size,
             number_prefix=merged.number_prefix,
             conditions={**self.conditions, **terms},
+            service_texts={**self.service_texts, **service_texts},
         )
 
     def words(self, language: str) -> tuple[str, ...]:

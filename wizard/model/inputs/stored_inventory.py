@@ -346,10 +346,10 @@ class StoredInventory(InputModel):
         vms = self.vms_by_name() if marks else {}
         return {(vms[mark.vm].list_row, mark.field) for mark in marks if mark.vm in vms}
 
-    def count_estimated(self, groups: Iterable[GuestGroup]) -> int:
-        """Return how many VMs of a project's groups have an estimate that nobody has replaced."""
+    def estimated_names(self, groups: Iterable[GuestGroup]) -> set[str]:
+        """Return the imported VMs of a project's groups that have an estimate that nobody has replaced."""
         if not self.estimates:
-            return self.estimated
+            return set()
         vms = self.vms_by_name()
         typed = self.marked_fields(only_typed=True)
 
@@ -359,10 +359,23 @@ class StoredInventory(InputModel):
             is_average = figure == "disk" and not vm.list_row and group.disk in self.average_disks
             return is_average or getattr(group, figure) == self.estimates[figure]
 
+        names = set()
+        for group in groups:
+            for name in group.members[: group.count]:
+                if name in vms and any(has_estimate(vms[name], group, figure) for figure in self.estimates):
+                    names.add(name)
+        return names
+
+    def count_estimated(self, groups: Sequence[GuestGroup]) -> int:
+        """Return how many VMs of a project's groups have such an estimate."""
+        if not self.estimates:
+            return self.estimated
+        estimated = self.estimated_names(groups)
+        imported = self.vms_by_name()
         total = 0
         for group in groups:
-            members = [vms[name] for name in group.members[: group.count] if name in vms]
-            count = sum(any(has_estimate(vm, group, figure) for figure in self.estimates) for vm in members)
+            members = [name for name in group.members[: group.count] if name in imported]
+            count = sum(name in estimated for name in members)
             # A raised count adds VMs of the same estimated size.
             total += group.count if members and count == len(members) else count
         return total

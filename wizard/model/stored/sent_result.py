@@ -25,6 +25,10 @@ _MAX_BYTES_PER_SITE = 50_000
 """About three times what a site with a design of its own needs."""
 _MAX_BYTES_PER_ROW = 1000
 """For each item, VM group and kind of existing server."""
+_MAX_BYTES_PER_VM = 300
+"""For its name and its row in the VM table."""
+_MAX_LEFT_OUT_VMS = 50_000
+"""A project keeps no more imported VMs than this."""
 _DAMAGED = Text("the stored result is damaged")
 
 
@@ -84,7 +88,17 @@ def _checked_result(sent: Revision) -> Offer | Text | None:
 def _max_bytes(sent: Revision) -> int:
     """Return the limit on a revision's result, which grows with what was offered."""
     rows = len(sent.positions) + len(sent.asked.workload.groups) + len(sent.asked.existing.servers)
-    return USUAL_MAX_BYTES + _MAX_BYTES_PER_SITE * len(sent.asked.sites) + _MAX_BYTES_PER_ROW * rows
+    sites = len(sent.asked.sites)
+    vm_bytes = _MAX_BYTES_PER_VM * _max_named_vms(sent.asked)
+    return USUAL_MAX_BYTES + _MAX_BYTES_PER_SITE * sites + _MAX_BYTES_PER_ROW * rows + vm_bytes
+
+
+def _max_named_vms(asked: Project) -> int:
+    """Return how many VMs the table can name. Only the totals of the source clusters still count those left out."""
+    planned = sum(len(group.members) for group in asked.workload.groups)
+    clusters = () if asked.inventory is None else asked.inventory.clusters
+    imported = sum(group.count for cluster in clusters for group in cluster.groups)
+    return max(planned, min(imported, _MAX_LEFT_OUT_VMS))
 
 
 def _has_sent_amounts(offer: Offer, sent: Revision) -> bool:

@@ -41,7 +41,7 @@ class SellerTextEditor(FormField):
         self.confirm_button.clicked.connect(self._confirm)
         self.discard_button = create_button(tr("Use the standard text"), name=f"discard-{path}")
         self.discard_button.clicked.connect(self._discard)
-        buttons = QHBoxLayout()
+        buttons = self._buttons = QHBoxLayout()
         buttons.addWidget(self.confirm_button)
         buttons.addWidget(self.discard_button)
         buttons.addStretch(1)
@@ -53,6 +53,10 @@ class SellerTextEditor(FormField):
         inside.addLayout(buttons)
         self._notice.hide()
         self._column.insertWidget(self._column.count() - 1, self._notice)
+
+    def stack_buttons(self) -> None:
+        """Put the buttons below each other, for a narrow panel."""
+        self._buttons.setDirection(QHBoxLayout.Direction.TopToBottom)
 
     def show_text(self, standard: str, outdated: str = "") -> None:
         """Take the standard text, and the sentence that says why the seller's text is outdated, if it is."""

@@ -9,7 +9,13 @@ from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QCheckBox, QGridLayout, QVBoxLayout, QWidget
 
 from wizard.documents.line_layouts import bundled_layouts
-from wizard.documents.offer.editions import DEFAULT_CHAPTERS, OPTIONAL_CHAPTERS, has_chapter_choice
+from wizard.documents.offer.editions import (
+    OPTIONAL_CHAPTERS,
+    WORK_SCOPE_CHAPTERS,
+    default_chapters,
+    document_of,
+    has_chapter_choice,
+)
 from wizard.documents.signing import can_sign
 from wizard.flow.document_defaults import resolve_column_layout, resolve_edition
 from wizard.flow.export_options import (
@@ -33,6 +39,15 @@ from wizard.ui.widgets.fields.project_fields import create_field
 _ATTACH_OPTIONS: Final[tuple[tuple[bool, Text], ...]] = (
     (True, Text("With embedded project (PDF/A-3)")),
     (False, Text("Without project, for portals (PDF/A-2)")),
+)
+_CONTENT_FIELDS: Final = (
+    "paper_size",
+    "package_price",
+    "show_discounts",
+    "show_budget",
+    "list_vms_by_name",
+    "attach_vm_list",
+    "self_assessment",
 )
 _KINDS_PER_ROW: Final = 3
 MAIN_KINDS: Final[tuple[FileKind, ...]] = ("pdf", "xlsx")
@@ -65,8 +80,7 @@ class FileOptions(QWidget):
         column.addLayout(self._build_kind_checkboxes())
         self.note = create_label("", "caption", wrap=True)
         column.addWidget(self.note)
-        names = ("paper_size", "package_price", "show_discounts", "show_budget", "attach_vm_list", "self_assessment")
-        self._contents = {name: create_field(session, f"offer.{name}") for name in names}
+        self._contents = {name: create_field(session, f"offer.{name}") for name in _CONTENT_FIELDS}
         for field in self._contents.values():
             column.addWidget(field)
         column.addWidget(self._build_chapters_section())
@@ -144,7 +158,7 @@ class FileOptions(QWidget):
         self._change(chapters=frozenset(ticked))
 
     def _on_reset_chapters(self) -> None:
-        self._change(chapters=DEFAULT_CHAPTERS[self._order.edition or "offer"])
+        self._change(chapters=default_chapters(self._order.edition or "offer", self._mode))
 
     def _on_csv_layout_selected(self) -> None:
         if self.csv_layout_combo.currentData() is None:
@@ -162,7 +176,10 @@ class FileOptions(QWidget):
         mode = self._session.project.offer.mode
         for name, field in self._contents.items():
             field.refresh()
-            field.setVisible(name == "paper_size" or order.edition != "request")
+            if name == "list_vms_by_name":
+                field.setVisible(document_of(order.edition or "offer") == "offer")
+            else:
+                field.setVisible(name == "paper_size" or order.edition != "request")
         if (order, mode, why_only_formats) == self._shown:
             return
         self._shown = (order, mode, why_only_formats)
@@ -203,6 +220,7 @@ class FileOptions(QWidget):
         self._chapters_hint.setText(hint)
         for name, checkbox in self.chapter_checkboxes.items():
             set_checked_silently(checkbox, name in chapters)
+            checkbox.setVisible(not is_annex or name not in WORK_SCOPE_CHAPTERS)
 
     def _show_csv_layouts(self) -> None:
         current = resolve_column_layout(self._order)

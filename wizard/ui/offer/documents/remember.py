@@ -2,10 +2,13 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
+
 from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QVBoxLayout, QWidget
 
 from wizard.flow.offer.usual_terms import details_to_remember
+from wizard.model.inputs.offer_terms import EMPTY_PARTICULARS, Particulars
 from wizard.ui.runtime.worker import run_and_wait
 from wizard.ui.state.services import error_lines
 from wizard.ui.state.session import Session
@@ -23,7 +26,7 @@ class RememberDetails(QWidget):
     def __init__(self, session: Session, name: str) -> None:
         super().__init__()
         self._session = session
-        self._names: set[str] = set()
+        self._details: Callable[[], Particulars] = lambda: EMPTY_PARTICULARS
         self.button = create_button(tr("Save for new projects"), "link", name=name)
         self.button.clicked.connect(self._save)
         self._status = create_label("", "caption", wrap=True)
@@ -42,15 +45,22 @@ class RememberDetails(QWidget):
 
     def offer_details(self, names: set[str]) -> None:
         """Offer to save these fields, if that changes the branding."""
-        self._names = names
-        project = self._session.project
-        usual = self._session.services.vendor_details(project.customer.language)
-        self.button.setVisible(details_to_remember(project.offer, names).over(usual).model_dump() != usual.model_dump())
+        self._details = lambda: details_to_remember(self._session.project.offer, names)
+        self._show_button()
+
+    def offer_particulars(self, details: Particulars) -> None:
+        """Offer to save details that are no fields of the offer, if that changes the branding."""
+        self._details = lambda: details
+        self._show_button()
+
+    def _show_button(self) -> None:
+        usual = self._session.services.vendor_details(self._session.project.customer.language)
+        self.button.setVisible(self._details().over(usual).model_dump() != usual.model_dump())
 
     def _save(self) -> None:
         services = self._session.services
         project = self._session.project
-        details = details_to_remember(project.offer, self._names)
+        details = self._details()
         result = run_and_wait(
             lambda: services.load_branding().remember_particulars(details, project.customer.language), services.faults
         )
@@ -60,5 +70,5 @@ class RememberDetails(QWidget):
             self._report("\n".join(error_lines(result.fault, i18n.current_language())), "error")
         else:
             self._report(tr("Saved in your branding. New projects start with these details."))
-            self.offer_details(self._names)
+            self._show_button()
             self.saved.emit()

@@ -1,0 +1,205 @@
+"""What each service of an offer includes: its figures, its standard texts and the seller's own."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass
+from typing import Final
+
+from wizard.flow.offer.position_edits import STANDARD_SERVICES
+from wizard.flow.offer.services import count_installed_equipment, migrated_groups, service_key
+from wizard.model.inputs.offer_terms import ROUNDING_ID, SCOPE_PARTS, OwnPosition, ScopePart
+from wizard.model.inputs.seller_text import SellerText
+from wizard.model.labels.names import SALES_UNIT_LABELS, join_texts
+from wizard.model.sales.offer import Offer, OfferLine, Remark
+from wizard.model.sales.work_scope import SCOPE_PART_LABELS, ScopeText, ServiceScope
+from wizard.model.values.text import Text
+from wizard.persistence import languages
+
+_STANDARD_TEXTS: Final[Mapping[tuple[str, ScopePart], Text]] = {
+    ("design", "we_do"): Text(
+        "We agree the network, storage and backup settings and the schedule with you, and coordinate the work."
+    ),
+    ("design", "you_do"): Text(
+        "You name a contact who can make decisions, and provide IP addresses, VLANs and access."
+    ),
+    ("installation", "we_do"): Text(
+        "We mount, cable and configure the equipment in this offer, and install its Proxmox software."
+    ),
+    ("installation", "you_do"): Text(
+        "You prepare what is listed under “What you provide”, and configure your existing network."
+    ),
+    ("migration", "we_do"): Text(
+        "We migrate the VMs, install their drivers, and check that they start and reach the network. We do not change "
+        "applications or migrate old backups."
+    ),
+    ("migration", "you_do"): Text(
+        "You back up the VMs first, agree the downtime with us, and test your applications afterwards."
+    ),
+    ("acceptance", "we_do"): Text(
+        "We run each test once and record the results. Throughput is measured, but not guaranteed."
+    ),
+    ("acceptance", "you_do"): Text("You attend the tests, and sign the record when they have passed."),
+    ("training", "we_do"): Text(
+        "We train your administrators on the new system, as one group. This is not a certified Proxmox course."
+    ),
+    ("training", "you_do"): Text("You provide the room. Participants need basic Linux knowledge."),
+}
+_EQUIPMENT_LABELS: Final = {
+    "nodes": Text("{n:node|nodes}"),
+    "ceph": Text("Ceph"),
+    "arrays": Text("{n:storage system|storage systems}"),
+    "switches": Text("{n:switch|switches}"),
+    "backup_servers": Text("{n:backup server|backup servers}"),
+}
+_EFFORTS: Final = {"day": Text("{n:day|days}"), "hour": Text("{n:hour|hours}"), "month": Text("{n:month|months}")}
+_WORK_HEADINGS: Final = ("services", "training")
+
+
+@dataclass(frozen=True, slots=True)
+class SoldService:
+    """A custom item of an offer, with the facts that its two texts depend on."""
+
+    offer: Offer
+    line: OfferLine
+    position: OwnPosition
+    key: str | None
+    """The key in ``STANDARD_SERVICES``, if the item is one of them."""
+    figures: Mapping[str, int]
+    """The machines or VMs that its days include."""
+
+    @property
+    def is_listed(self) -> bool:
+        """Whether the chapter has a row for it. Other items, such as freight, get one only with a text."""
+        if self.key is not None or self.position.scope_texts:
+            return True
+        is_generated = self.position.id == ROUNDING_ID or self.position.priced_for is not None
+        return self.line.group in _WORK_HEADINGS and not is_generated
+
+    @property
+    def basis(self) -> dict[str, str]:
+        """The facts that an edited text is written for."""
+        facts = {"quantity": f"{self.line.quantity.normalize():f}", "unit": self.line.unit}
+        if self.key is None:  # Only its description says what a custom item contains.
+            facts["item"] = self.position.text
+        return facts | {name: str(count) for name, count in self.figures.items()}
+
+    def written_now(self, text: str) -> SellerText:
+        """Return a text of the seller's for the present facts."""
+        return SellerText(text=text, language=self.offer.project.customer.language, written_for=self.basis)
+
+    def standard_text(self, part: ScopePart) -> Text | None:
+        """Return the partner's standard text, else ours."""
+        for saved in self.offer.particulars.service_texts:
+            if (saved.service, saved.part) == (self.key, part):
+                return Text("{text}", text=saved.text)
+        return _STANDARD_TEXTS.get((self.key or "", part))
+
+    def describe_outdated(self, part: ScopePart) -> Text | None:
+        """Return why the seller's text is no longer printed; None if there is none, or it still holds."""
+        own: SellerText | None = getattr(self.position, part)
+        language = self.offer.project.customer.language
+        if own is None or own.is_current(language, self.basis):
+            return None
+        standard = self.standard_text(part)
+        if standard is not None and standard.render(languages.language(language)) == own.text:
+            return None  # The seller has saved it as the standard text, which holds for any offer.
+        if own.language != language:
+            return Text("The offer’s language has changed since you wrote this text.")
+        return Text("The quantity or contents of this service have changed since you wrote this text.")
+
+    def scope(self) -> ServiceScope:
+        """Return the service as the chapter shows it."""
+        line = self.line
+        we_do = self._scope_text("we_do")
+        you_do = self._scope_text("you_do")
+        return ServiceScope(line.position, line.text, _describe_effort(line), self._contents(), we_do, you_do)
+
+    def _scope_text(self, part: ScopePart) -> ScopeText:
+        own = None if self.describe_outdated(part) else getattr(self.position, part)
+        return ScopeText(self.standard_text(part), own)
+
+    def _contents(self) -> Text | None:
+        if not self.figures:
+            return None
+        if self.key == "installation":
+            return join_texts([_EQUIPMENT_LABELS[name].filled(n=count) for name, count in self.figures.items()])
+        running = self.figures.get("vms", 0)
+        if powered_off := self.figures.get("disks_only"):
+            return Text("{n:VM|VMs}, and the disks of {others} more", n=running, others=powered_off)
+        return Text("{n:VM|VMs}", n=running)
+
+
+def sold_services(offer: Offer) -> list[SoldService]:
+    """Return the custom items that the total includes, in the order of their numbers."""
+    positions = {position.id: position for position in offer.project.offer.positions}
+    services = []
+    for line in offer.lines:
+        position = positions.get(line.key)
+        if position is not None and line.own and line.counted:
+            key = _standard_service(position)
+            services.append(SoldService(offer, line, position, key, _figures(key, offer)))
+    return services
+
+
+def _standard_service(position: OwnPosition) -> str | None:
+    """Return the key of a proposed service, or of one that was added from the menu under its standard name."""
+    if key := service_key(position):
+        return key
+    for key, (group, _, label) in STANDARD_SERVICES.items():
+        if group != position.group:
+            continue
+        if any(label.render(languages.language(code)) == position.text for code in languages.LANGUAGES):
+            return key
+    return None
+
+
+def _figures(key: str | None, offer: Offer) -> dict[str, int]:
+    counts = Counter[str]()
+    if key == "installation":
+        counts = count_installed_equipment(offer)
+    elif key == "migration":
+        for group in migrated_groups(offer):
+            counts["disks_only" if group.disks_only else "vms"] += group.count
+    return {name: count for name, count in counts.items() if count}
+
+
+def _describe_effort(line: OfferLine) -> Text | None:
+    if line.kind == "lump-sum" or line.unit == "lump":
+        return None
+    effort = Text("{n:number} {unit}", n=line.quantity, unit=SALES_UNIT_LABELS[line.unit])
+    if line.unit in _EFFORTS:
+        effort = _EFFORTS[line.unit].filled(n=line.quantity)
+    return Text("{effort} per year", effort=effort) if line.per == "year" else effort
+
+
+def check_text_language(offer: Offer, language: str) -> Iterator[Text]:
+    """Yield a message for each service whose own text the files lack, because they are in another language."""
+    if offer.work_scope is None:
+        return
+    for service in offer.work_scope.services:
+        texts = (service.we_do.own, service.you_do.own)
+        if any(text is not None and text.language != language for text in texts):
+            yield Text(
+                "{item}: your text is in another language than these files, so they would show the standard text. "
+                "Change the offer’s language, or discard your text.",
+                item=service.title,
+            )
+
+
+def check_service_texts(offer: Offer) -> Iterator[Remark]:
+    """Yield a blocker for each text of a draft that the seller wrote for other days, contents or another language."""
+    has_own_text = any(position.scope_texts for position in offer.project.offer.positions)
+    if not has_own_text or offer.work_scope is None:
+        return
+    for service in sold_services(offer):
+        for part in SCOPE_PARTS:
+            if reason := service.describe_outdated(part):
+                text = Text(
+                    "{item}, “{part}”: {reason} Edit, confirm or discard it in the item’s Details under Prices.",
+                    item=service.line.text,
+                    part=SCOPE_PART_LABELS[part],
+                    reason=reason,
+                )
+                yield Remark("blocker", text, service.line.key, kind="outdated-service-text")

@@ -1,0 +1,42 @@
+"""Add the scope of work to a new offer. A sent revision keeps the one that it stores."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+
+from wizard.flow.offer.service_scope import sold_services
+from wizard.flow.offer.services import migrated_groups, offer_rules, sells_migration
+from wizard.flow.offer.vm_table import vm_sections
+from wizard.model.labels.names import join_texts
+from wizard.model.sales.offer import Offer
+from wizard.model.sales.work_scope import VmSection, WorkScope
+from wizard.model.values.text import Text
+
+
+def with_work_scope(offer: Offer) -> Offer:
+    """Return a summed offer with its scope of work. Its project must still have the imported VMs."""
+    if offer.self_assessment or offer.check_only:
+        return offer
+    migrated = migrated_groups(offer) if sells_migration(offer) else []
+    sections = vm_sections(offer, {group.site for group in migrated})
+    services = tuple(service.scope() for service in sold_services(offer) if service.is_listed)
+    terms = Text(
+        "A day of service is {n:hour|hours}, within normal business hours. Work at other times, and work that is not "
+        "listed here, is agreed and charged separately.",
+        n=offer_rules(offer)("services.day_hours"),
+    )
+    return replace(offer, work_scope=WorkScope(terms, services, _summarise_vms(offer, sections), sections))
+
+
+def _summarise_vms(offer: Offer, sections: Sequence[VmSection]) -> Text:
+    migrated = sum(section.count for section in sections if section.fate == "migrated")
+    planned = sum(section.count for section in sections if section.fate == "planned")
+    sentences = [Text("The system is sized for {n:running VM|running VMs}.", n=migrated + planned)]
+    if migrated and planned:
+        sentences.append(Text("The price includes the migration of {n:VM|VMs}.", n=migrated))
+    elif planned and not offer.design.keeps_servers:  # VMs on reused servers may need no migration.
+        sentences.append(Text("Migration is not included."))
+    if offer.has_assumed_sizes:
+        sentences.append(Text("Sizes that you have not stated are our assumption."))
+    return join_texts(sentences, " ")
