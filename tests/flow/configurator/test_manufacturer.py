@@ -131,7 +131,7 @@ def test_a_manufacturer_without_a_fitting_model_gives_no_design_and_says_why():
     with_any = deal.total
     deal.answer({"preferences.vendor": "Supermicro"})
     assert deal.design is None
-    reason = "The catalogue has no Supermicro server with Intel processors for these requirements."
+    reason = "The catalogue has no Supermicro server with processors from Intel for these requirements."
     assert str(deal.assessment.recommendation) == reason
     first = next(find_conflicts(deal.pricer))
     assert (str(first.title), first.total_net) == ("Any manufacturer", with_any)

@@ -20,7 +20,7 @@ def revision_blocks(source: DocumentSource, crowding: Crowding) -> Iterator[Bloc
     """Yield a revision's reason and its amounts. The amounts belong to items, so no requirement is given a price."""
     offer = source.offer
     render = source.formatter.render
-    if offer.revision_reason:
+    if offer.revision_reason and source.has_sellers_language:
         yield Paragraph(" ".join(offer.revision_reason.split()), "lead")
     if not offer.changes_since:
         return

@@ -60,7 +60,7 @@ def _vm_facts(offer: Offer) -> Iterator[KeyFact]:
     count = offer.assessment.demand.guests
     if not count:
         return
-    details = list(describe_other_vms(offer.project))
+    details = list(describe_other_vms(offer))
     if offer.has_assumed_sizes:
         details.insert(0, Text("We assume its size.") if count == 1 else Text("We assume their sizes."))
     details = details or [_describe_place(offer.design, count)]
@@ -197,7 +197,7 @@ def _backup_facts(design: Design) -> Iterator[KeyFact]:
     label = Text("Fire or theft")
     copies = design.copy_rule
     if design.relies_on_existing_backup:
-        note = Text("This offer includes no new backup.")
+        note = Text("No new backup is included.")
         yield KeyFact("site", "own-backup", Text("Backup"), Text("Provided by you"), (note,))
     elif design.promised_site_rpo_minutes is not None:
         details = (Text("You restore it to new servers."), _describe_loss(design.promised_site_rpo_minutes))

@@ -35,14 +35,15 @@ def proposal_blocks(source: DocumentSource, crowding: Crowding) -> Iterator[Bloc
     yield from revision_blocks(source, crowding)
     if goal := truncate_line(offer.project.offer.goal, MAX_SENTENCE_LENGTH):
         yield Paragraph(goal, "lead")
-    if offer.introduction:
-        yield Paragraph(" ".join(offer.introduction.split()), "lead")
+    own_words = " ".join(offer.introduction.split()) if source.has_sellers_language else ""
+    if own_words:
+        yield Paragraph(own_words, "lead")
     elif introduction := render(standard_introduction(offer)):
         yield Paragraph(introduction, "lead", render(describe_system(offer.design)) if offer.design.has_nodes else "")
     shows_picture = Crowding.PICTURE_IN_SIZING not in crowding
     if offer.design.has_nodes:
         yield from _fact_blocks(source, shows_picture=shows_picture)
-    elif offer.introduction and (limits := " ".join(map(render, describe_without_nodes(offer)))):
+    elif own_words and (limits := " ".join(map(render, describe_without_nodes(offer)))):
         yield Paragraph(limits, "lead")  # Without key facts, the seller's words must not replace these.
     if shows_picture:
         yield from picture_blocks(source)
@@ -72,11 +73,11 @@ def _describe_proposal(offer: Offer) -> Iterator[Text]:
     if design.retained_nodes:
         text = Text("We propose {system}, for which we reuse existing servers.")
     elif hosts and platform:
-        text = Text("We propose {system} to replace your {n} {platform} servers.")
+        text = Text("We propose {system} to replace your {n:server|servers} running {platform}.")
         if hosts == 1:
-            text = Text("We propose {system} to replace your {platform} server.")
+            text = Text("We propose {system} to replace your server running {platform}.")
     elif hosts:
-        text = Text("We propose {system} to replace your {n} servers.")
+        text = Text("We propose {system} to replace your {n:server|servers}.")
         if hosts == 1:
             text = Text("We propose {system} to replace your server.")
     elif platform and offer.assessment.demand.guests:

@@ -174,6 +174,11 @@ class DocumentSource:
         return self.edition == "self-assessment" or self.offer.self_assessment
 
     @property
+    def has_sellers_language(self) -> bool:
+        """Whether the document is in the language in which the seller wrote the introduction."""
+        return self.formatter.language.code == self.offer.project.customer.language
+
+    @property
     def is_report(self) -> bool:
         """Whether this is the customer's own report, in plain language."""
         return self.edition == "self-assessment"

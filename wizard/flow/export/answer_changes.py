@@ -52,6 +52,7 @@ _CUSTOMER_PATHS: Final = frozenset(
         "offer.delivery",
         "offer.payment",
         "offer.warranty",
+        "offer.service_terms",
         "offer.vat_percent",
         "offer.reverse_charge",
     )

@@ -29,6 +29,8 @@ def automatic_offer_number(offer: Offer) -> str:
     texts += ((position.id, position.text) for position in offer.project.offer.positions)
     for position in offer.project.offer.positions:
         texts += ((position.id, text) for text in position.scope_texts)
+    if offer.project.offer.introduction is not None:
+        texts.append(("introduction", offer.project.offer.introduction.text))
     content: list[object] = [offer.assessment.fingerprint, offer.topology, terms, offer.vendor]
     content += [*offer.contact.said, offer.vat.gross, *texts]
     for line in offer.lines:

@@ -175,17 +175,19 @@ def _describe_effort(line: OfferLine) -> Text | None:
 
 
 def check_text_language(offer: Offer, language: str) -> Iterator[Text]:
-    """Yield a message for each service whose own text the files lack, because they are in another language."""
+    """Yield a message for each of the seller's texts that the files lack, because they are in another language."""
+    text = Text(
+        "{item}: your text is in another language than these files, so they would show the standard text. "
+        "Change the offer’s language, or discard your text."
+    )
+    if (offer.introduction or offer.revision_reason) and offer.project.customer.language != language:
+        yield text.filled(item=Text("Texts"))
     if offer.work_scope is None:
         return
     for service in offer.work_scope.services:
         texts = (service.we_do.own, service.you_do.own)
-        if any(text is not None and text.language != language for text in texts):
-            yield Text(
-                "{item}: your text is in another language than these files, so they would show the standard text. "
-                "Change the offer’s language, or discard your text.",
-                item=service.title,
-            )
+        if any(wording is not None and wording.language != language for wording in texts):
+            yield text.filled(item=service.title)
 
 
 def check_service_texts(offer: Offer) -> Iterator[Remark]:
