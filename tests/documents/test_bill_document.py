@@ -127,7 +127,7 @@ def test_every_offer_states_its_basis_even_without_any_chapter():
     offer = example_offer("vmware-replacement")
     (content,) = order_contents(offer, ENGLISH, Order(kinds=("pdf",), chapters=frozenset())).values()
     text = flat(content)
-    for fact in ("100 virtual machines", "growth for 3 years: 10 % a year", "If a node fails", "14 daily"):
+    for fact in ("100 VMs", "growth for 3 years: 10 % a year", "If a node fails", "14 daily"):
         assert fact in text
     assert "From raw to usable" not in text
 

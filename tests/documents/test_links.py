@@ -23,6 +23,7 @@ pytestmark = pytest.mark.slow
 EXEMPT_CHAPTERS = {
     "request": "what the customer said: it is the source",
     "glance": "the basis is stated or assumed, and each row of the table follows from the one above",
+    "work": "the VMs as the customer described them",
     "changes": "each amount is explained by its cause, beside it",
     "search": "what the search did, for the vendor",
     "costing": "the vendor's own prices",

@@ -52,7 +52,11 @@ def proposal_blocks(source: DocumentSource, crowding: Crowding) -> Iterator[Bloc
 def _fact_blocks(source: DocumentSource, *, shows_picture: bool) -> Iterator[KeyFigures]:
     facts = key_facts(source.offer)
     shown = beside_picture(facts) if shows_picture else facts
-    figures = [KeyFigure(*map(source.format_sentence, (fact.label, fact.value, fact.note))) for fact in shown]
+    figures = []
+    for fact in shown:
+        label, value, note = map(source.format_sentence, (fact.label, fact.value, fact.note))
+        is_sized = fact.subject in ("vms", "capacity", "existing")
+        figures.append(KeyFigure(label, value, note, "glance" if is_sized else None))
     # A shorter row has wider columns, which suits the long sentences on existing servers.
     for start in range(0, len(figures), FACTS_PER_ROW):
         row = tuple(figures[start : start + FACTS_PER_ROW])
