@@ -62,7 +62,7 @@ class BudgetCardView(Card):
             label.setContentsMargins(0, 5, 0, 0)
         self.offered.setContentsMargins(0, 7, 0, 7)
         self.body.setSpacing(1)
-        self.body.setContentsMargins(self.body.contentsMargins() - QMargins(0, 4, 0, 4))
+        self.body.setContentsMargins(self.body.contentsMargins() - QMargins(4, 4, 4, 4))
         for label in (self.title, self.headline, self.node):
             self.add(label)
         self.body.addLayout(price_row)
