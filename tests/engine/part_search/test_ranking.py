@@ -153,10 +153,11 @@ def test_every_recommendation_text_has_a_test_case():
     tested_above = ("Also needs", "Not every VM", "Our choice")
     about_storage = ("The existing storage", "The specified topology does")  # test_what_yields.py
     without_ha = ("Without HA",)  # test_recovery.py
+    without_model = ("The catalogue has no {maker}",)  # test_manufacturer.py
     templates = [
         text
         for text in sentence_templates(recommendation)
-        if not text.startswith(tested_above + about_storage + without_ha)
+        if not text.startswith(tested_above + about_storage + without_ha + without_model)
     ]
     sentences = [part for *_, sentence in CASES for part in sentence.split("Its reason.")]
     assert uncovered_templates(templates, [sentence.strip() for sentence in sentences]) == []

@@ -40,6 +40,10 @@ def with_import_note(*, is_doubt):
 
 
 KEPT_SERVERS = with_existing(servers=[{"count": 3, "cores": 32, "memory": "256 GiB"}], keep_nodes=True)
+WITH_BRANCH = with_groups(group(count=51, memory="12 GiB", site="HQ"), group(name="Till", site="Shop")) | {
+    "sites": [{"name": "HQ"}, {"name": "Shop", "role": "branch"}],
+    "backup": {"wanted": True},
+}
 CASES = [
     (
         "availability.node_failures",
@@ -386,6 +390,18 @@ CASES = [
         "level for their own size.",
         with_groups(group(count=51, memory="12 GiB")) | {"backup": {"wanted": True, "offsite": "one-way"}},
         with_groups(group(count=51, memory="12 GiB")),
+    ),
+    (
+        "preferences.subscription",
+        "The subscription level of the nodes is Basic.",
+        with_backup() | {"preferences": {"backup_subscription": "premium"}},
+        with_backup(),
+    ),
+    (
+        "preferences.subscription",
+        "The subscription level of the nodes is Standard. A branch gets the level for its own size.",
+        WITH_BRANCH | {"preferences": {"backup_subscription": "premium"}},
+        WITH_BRANCH,
     ),
     (
         "preferences.subscription",

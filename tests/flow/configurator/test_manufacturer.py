@@ -1,6 +1,7 @@
 """One manufacturer applies to every new server, and what is quoted, priced or fixed stays with a remark."""
 
 from decimal import Decimal
+from types import SimpleNamespace
 
 import pytest
 
@@ -8,6 +9,7 @@ from tests.support.days import DAY
 from tests.support.deals import SIZER, deal_of, deal_with_replicating_branches, machines
 from tests.support.prices.partner_files import WHOLE_QUOTE
 from wizard.engine.evaluation.manufacturer import OTHER_MANUFACTURER_KEY
+from wizard.engine.search.recommendation import describe_missing_model
 from wizard.flow.configurator.manufacturer import manufacturer_change, price_any_manufacturer, price_manufacturers
 from wizard.flow.guided.steps import new_project
 from wizard.flow.offer.grid import enter_in_row, grid_rows
@@ -161,3 +163,17 @@ def test_the_usual_manufacturer_never_displaces_the_partners_own_servers():
     assert [has_only_example_servers(maker, own) for maker in ("HPE", "Dell")] == [False, True]
     taken = [with_usual_manufacturer(new_project(), maker, own).preferences.vendor for maker in ("HPE", "Dell", "Gone")]
     assert taken == ["HPE", None, None]
+
+
+@pytest.mark.parametrize(
+    ("gpu", "processors", "ending"),
+    [
+        (None, None, "server for these requirements."),
+        ("a card", None, "server for these graphics cards."),
+        ("a card", "AMD", "server with processors from AMD for these graphics cards."),
+    ],
+)
+def test_a_missing_model_is_explained_by_what_narrows_the_choice(gpu, processors, ending):
+    pins = SimpleNamespace(vendor="HPE", cpu_vendor=processors)
+    answers = SimpleNamespace(groups=[SimpleNamespace(gpu=gpu)], pins=pins)
+    assert str(describe_missing_model(answers)) == f"The catalogue has no HPE {ending}"
