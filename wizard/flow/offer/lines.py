@@ -10,6 +10,7 @@ from decimal import Decimal
 
 from wizard.engine.bill.accessory_estimates import lacks_warranty
 from wizard.flow.offer.item_titles import title_on_bill
+from wizard.flow.offer.position_edits import custom_text
 from wizard.flow.offer.position_numbers import NumberedItem, SentItem, number_positions
 from wizard.flow.offer.vat_rates import position_vat_rate
 from wizard.model.inputs.offer_terms import (
@@ -562,7 +563,7 @@ def _price_custom_line(position: OwnPosition, pricing: PricingContext) -> Priced
         kind=position.kind or "normal",
         group=position.group,
         part="",
-        text=Text("{text}", text=position.text),
+        text=custom_text(position),
         quantity=quantity,
         unit=position.unit,
         per=position.per,

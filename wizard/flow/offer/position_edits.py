@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from datetime import date
 from decimal import Decimal
+from functools import cache
 from typing import Any
 
 from pydantic import BaseModel, ValidationError
@@ -36,6 +37,7 @@ from wizard.model.sales.selling_price import EXCLUSIVE_TERMS, NO_EDIT, SHARE_FIE
 from wizard.model.values.faults import InputFault
 from wizard.model.values.text import Language, Text
 from wizard.model.values.units import floor_exact
+from wizard.persistence import languages
 from wizard.persistence.faults import describe_validation_errors
 
 _AMOUNT_FIELDS = ("unit_net", "list_net", "purchase_net")
@@ -60,6 +62,26 @@ NEW_POSITION_TEXTS: Mapping[PositionKind, Text] = {
     "subtotal": Text("Subtotal"),
 }
 """Placeholder text of a new custom position, by kind."""
+
+
+@cache
+def _standard_names() -> Mapping[str, str]:
+    labels = {key: label for key, (_, _, label) in STANDARD_SERVICES.items()}
+    return {
+        label.render(languages.language(code)): key for key, label in labels.items() for code in languages.LANGUAGES
+    }
+
+
+def standard_service_named(position: OwnPosition) -> str | None:
+    """Return the key of the standard service whose name an item has, in any language."""
+    key = _standard_names().get(position.text)
+    return key if key is not None and STANDARD_SERVICES[key][0] == position.group else None
+
+
+def custom_text(position: OwnPosition) -> Text:
+    """Return an item's description. The name of a standard service follows the language of the document."""
+    key = standard_service_named(position)
+    return Text("{text}", text=position.text) if key is None else STANDARD_SERVICES[key][2]
 
 
 def change_position(project: Project, line: OfferLine, **changes: Any) -> Project:
