@@ -7,7 +7,7 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from typing import Final
 
-from wizard.flow.offer.position_edits import STANDARD_SERVICES
+from wizard.flow.offer.position_edits import standard_service_named
 from wizard.flow.offer.services import count_installed_equipment, migrated_groups, service_key
 from wizard.model.inputs.offer_terms import ROUNDING_ID, SCOPE_PARTS, OwnPosition, ScopePart
 from wizard.model.inputs.seller_text import SellerText
@@ -51,7 +51,11 @@ _EQUIPMENT_LABELS: Final = {
     "ceph": Text("Ceph"),
     "arrays": Text("{n:storage system|storage systems}"),
     "switches": Text("{n:switch|switches}"),
+    "witnesses": Text("{n:witness|witnesses}"),
     "backup_servers": Text("{n:backup server|backup servers}"),
+    "tape_drives": Text("{n:tape drive|tape drives}"),
+    "ups": Text("{n:UPS|UPS units}"),
+    "standby": Text("the failover to the standby site"),
 }
 _EFFORTS: Final = {"day": Text("{n:day|days}"), "hour": Text("{n:hour|hours}"), "month": Text("{n:month|months}")}
 _WORK_HEADINGS: Final = ("services", "training")
@@ -94,7 +98,21 @@ class SoldService:
         for saved in self.offer.particulars.service_texts:
             if (saved.service, saved.part) == (self.key, part):
                 return Text("{text}", text=saved.text)
-        return _STANDARD_TEXTS.get((self.key or "", part))
+        return self._text_for_design(part) or _STANDARD_TEXTS.get((self.key or "", part))
+
+    def _text_for_design(self, part: ScopePart) -> Text | None:
+        """Return the standard text for a design of which the usual one would promise too much, or say too little."""
+        design = self.offer.design
+        if (self.key, part) == ("design", "we_do") and not design.includes_backup:
+            return Text("We agree the network and storage settings and the schedule with you, and coordinate the work.")
+        if (self.key, part) == ("installation", "we_do") and design.retained_nodes and not self.figures:
+            return Text("We fit the parts in this offer, and configure Proxmox VE for them.")
+        if (self.key, part) == ("installation", "you_do") and design.uses_owned_storage and "nodes" in self.figures:
+            return Text(
+                "You prepare what is listed under “What you provide”, configure your existing network, and give the "
+                "nodes access to your storage system."
+            )
+        return None
 
     def describe_outdated(self, part: ScopePart) -> Text | None:
         """Return why the seller's text is no longer printed; None if there is none, or it still holds."""
@@ -124,7 +142,12 @@ class SoldService:
         if not self.figures:
             return None
         if self.key == "installation":
-            return join_texts([_EQUIPMENT_LABELS[name].filled(n=count) for name, count in self.figures.items()])
+            labels = (
+                label.filled(n=self.figures[name]) for name, label in _EQUIPMENT_LABELS.items() if name in self.figures
+            )
+            if sites := self.figures.get("sites"):
+                return Text("{equipment}; {n:site|sites}", equipment=join_texts(labels), n=sites)
+            return join_texts(labels)
         running = self.figures.get("vms", 0)
         if powered_off := self.figures.get("disks_only"):
             return Text("{n:VM|VMs}, and the disks of {others} more", n=running, others=powered_off)
@@ -138,21 +161,9 @@ def sold_services(offer: Offer) -> list[SoldService]:
     for line in offer.lines:
         position = positions.get(line.key)
         if position is not None and line.own and line.counted:
-            key = _standard_service(position)
+            key = service_key(position) or standard_service_named(position)
             services.append(SoldService(offer, line, position, key, _figures(key, offer)))
     return services
-
-
-def _standard_service(position: OwnPosition) -> str | None:
-    """Return the key of a proposed service, or of one that was added from the menu under its standard name."""
-    if key := service_key(position):
-        return key
-    for key, (group, _, label) in STANDARD_SERVICES.items():
-        if group != position.group:
-            continue
-        if any(label.render(languages.language(code)) == position.text for code in languages.LANGUAGES):
-            return key
-    return None
 
 
 def _figures(key: str | None, offer: Offer) -> dict[str, int]:

@@ -16,10 +16,11 @@ from wizard.flow.offer.position_edits import STANDARD_SERVICES, replace_offer_li
 from wizard.flow.project.running_cluster import find_running_clusters
 from wizard.model.delivery.handover import RunningCluster
 from wizard.model.inputs.answers import validated_copy
-from wizard.model.inputs.offer_terms import DAY_RATE_PATTERN, OwnPosition, ServiceProposal
+from wizard.model.inputs.offer_terms import DAY_RATE_PATTERN, KEPT_HEADING, OwnPosition, ServiceProposal
 from wizard.model.inputs.project import Project
 from wizard.model.inputs.site_settings import branch_count, with_site_settings_in_groups
 from wizard.model.inputs.workload import GuestGroup
+from wizard.model.parts.catalogue import TapeDrive
 from wizard.model.parts.configuration import BackupConfiguration, ClusterConfiguration, Configuration, storage_family
 from wizard.model.sales.offer import Offer, OfferLine
 from wizard.model.sales.running_costs import ONE_OFF_COST_HEADINGS
@@ -32,6 +33,7 @@ from wizard.persistence.rulebook import bundled_rulebook
 DAY_RATE_SETTING: Final = "day_rate"
 DAY_RATE_CURRENCY_SETTING: Final = "day_rate_currency"
 _MIGRATION_WORDS = re.compile("migra|umzug", re.IGNORECASE)
+_WITNESSES = ("qdevice", "tie-breaker")
 _PROPOSED_FIELDS = ("quantity", "unit_net")
 
 
@@ -103,7 +105,17 @@ def count_installed_equipment(offer: Offer) -> Counter[str]:
         counts["ceph"] += branches if builds_cluster and storage_family(cluster.topology) == "ceph" else 0
         counts["arrays"] += branches if cluster.array is not None and not cluster.array.chassis.owned else 0
         counts["switches"] += branches * sum(switch.count for switch in switches if not switch.owned)
-    counts["backup_servers"] = offer.design.new_backup_servers
+    design = offer.design
+    counts["backup_servers"] = design.new_backup_servers
+    counts["witnesses"] = sum(nodes.count for nodes in design.nodes if nodes.role in _WITNESSES and not nodes.owned)
+    parts = design.configuration.parts()
+    for line in (line for line in offer.lines if line.counted and line.group != KEPT_HEADING):
+        counts["tape_drives"] += int(line.quantity) if isinstance(parts.get(line.part), TapeDrive) else 0
+    counts["ups"] = sum(place.ups.units.count * place.ups.units.branches for place in design.locations if place.ups)
+    if counts["nodes"]:
+        counts["standby"] = int(bool(design.standby_nodes))
+        sites = design.active_site_count + counts["standby"]
+        counts["sites"] = sites if sites > 1 else 0
     return counts
 
 
