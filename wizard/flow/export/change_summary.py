@@ -9,8 +9,9 @@ from wizard.flow.export.server_changes import describe_drive_change, describe_me
 from wizard.model.labels.names import BILL_GROUP_LABELS, join_texts, short_part_name
 from wizard.model.labels.pin_table import main_nodes
 from wizard.model.parts.catalogue import Cpu, Drive, MemoryModule, Part
-from wizard.model.parts.configuration import Configuration
+from wizard.model.parts.configuration import ClusterConfiguration, Configuration
 from wizard.model.parts.node_group import NodeGroup
+from wizard.model.parts.topology import Topology
 from wizard.model.sales.offer import OfferChange
 from wizard.model.values.money import ZERO
 from wizard.model.values.text import Text
@@ -23,6 +24,8 @@ _PROCESSORS: Final = Text("Processors")
 _MEMORY: Final = Text("Memory")
 _OTHER_NODE_PARTS: Final = Text("Other parts of the nodes")
 _BACKUP: Final = Text("Backup")
+_NETWORK: Final = Text("Network")
+_WITNESS: Final = Text("Witness")
 _SERVICES: Final = Text("Services")
 _NEW_PRICES: Final = Text("New prices")
 _KINDS: Final[Mapping[type[Part], Text]] = {Drive: _DRIVES, Cpu: _PROCESSORS, MemoryModule: _MEMORY}
@@ -74,6 +77,7 @@ def _title_of(item: ItemChange, parts: Mapping[str, Part], as_whole: set[str], *
         kinds = (title for kind, title in _KINDS.items() if isinstance(parts.get(item.part), kind))
         return next(kinds, _OTHER_NODE_PARTS)
     titles = {"nodes": _NODES, "backup": _BACKUP, "services": _SERVICES, "training": _SERVICES}
+    titles |= {"network": _NETWORK, "quorum": _WITNESS}
     return titles.get(item.heading) or BILL_GROUP_LABELS.get(item.heading) or Text("Further items")
 
 
@@ -83,6 +87,10 @@ def _describe_hardware(title: Text, sent: Configuration | None, offered: Configu
         return None
     if title == _BACKUP:
         return _joined(_backup_differences(sent, offered))
+    if title == _NETWORK:
+        return _describe_switches(sent, offered)
+    if title == _WITNESS:
+        return _describe_witness(sent, offered)
     if title == _NODES:
         return _joined(_node_differences(sent, offered))
     if (nodes := _only_nodes(sent, offered)) is None:
@@ -94,6 +102,34 @@ def _describe_hardware(title: Text, sent: Configuration | None, offered: Configu
     describers = {_DRIVES: describe_drive_change, _MEMORY: describe_memory_change}
     change = describers[title](old, new) if title in describers else None
     return None if change is None else Text("per node, {change}", change=change)
+
+
+def _describe_switches(sent: Configuration, offered: Configuration) -> Text | None:
+    if len(sent.clusters) != 1 or len(offered.clusters) != 1:
+        return None
+    was = _count_new_switches(sent.clusters[0])
+    now = _count_new_switches(offered.clusters[0])
+    if was == now:
+        return None
+    if not was and sent.clusters[0].topology is Topology.HCI_CEPH_MESH:
+        return Text("{n:switch|switches} with cables, in place of direct cables between the nodes", n=now)
+    return Text("{now:switch|switches} instead of {was}, and the cables to match", now=now, was=was)
+
+
+def _count_new_switches(cluster: ClusterConfiguration) -> int:
+    switches = (switch for switch_set in cluster.switch_sets for switch in switch_set.switches)
+    return sum(switch.count for switch in switches if not switch.owned)
+
+
+def _describe_witness(sent: Configuration, offered: Configuration) -> Text | None:
+    if len(sent.clusters) != 1 or len(offered.clusters) != 1:
+        return None
+    had_even_nodes = sent.clusters[0].nodes % 2 == 0
+    if had_even_nodes == (offered.clusters[0].nodes % 2 == 0):
+        return None
+    if had_even_nodes:
+        return Text("no longer needed with an odd number of nodes")
+    return Text("a small server that breaks a tie between an even number of nodes")
 
 
 def _name_processors(nodes: NodeGroup) -> Text:
@@ -111,7 +147,10 @@ def _node_differences(sent: Configuration, offered: Configuration) -> Iterator[T
     new = main_nodes(offered.clusters[0])
     if offered.clusters[0].nodes != sent.clusters[0].nodes:
         yield Text("{now:node|nodes} instead of {was}", now=offered.clusters[0].nodes, was=sent.clusters[0].nodes)
-    if differences := list(server_differences(old, new)):
+    differences = list(server_differences(old, new))
+    if [(cards.part.id, cards.count) for cards in old.cards] != [(cards.part.id, cards.count) for cards in new.cards]:
+        differences.append(Text("other network cards"))
+    if differences:
         yield Text("per node, {change}", change=join_texts(differences))
 
 
