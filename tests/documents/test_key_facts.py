@@ -12,6 +12,7 @@ from wizard.documents.offer.key_facts import key_facts
 from wizard.flow.export.bill_changes import with_changes_since_revision
 from wizard.flow.export.copies import copy_for_new_customer
 from wizard.flow.offer.seller_texts import introduction_for, reason_for
+from wizard.flow.offer.service_scope import sold_services
 from wizard.flow.offers import make_offer
 from wizard.flow.project.site_layout import with_site_layout
 from wizard.flow.scenarios.subscription_choices import price_subscription
@@ -116,3 +117,41 @@ def test_german_names_default_sites_by_their_role():
     assert first_names == ["Hauptstandort", "Standort 1"]
     phrases = [at_site(name).render(german) for name in ("Hauptstandort", "Standort 1", "Filiale", "Kassel")]
     assert phrases == ["am Hauptstandort", "an Standort 1", "in einer Filiale", "am Standort Kassel"]
+
+
+def test_a_salutation_keeps_its_own_line():
+    deal = write_introduction(deal_of(8), "Dear Ms Example,\n\nhere is\nour proposal.")
+    texts = list(document_texts(offer_document(customer_offer(deal), ENGLISH, edition="offer")))
+    assert texts.index("here is our proposal.") == texts.index("Dear Ms Example,") + 1
+
+
+def test_two_tolerated_failures_are_stated():
+    facts = key_facts(deal_of(8, availability__node_failures=2).offer)
+    assert str(facts[2].note).endswith("The reserve covers 2 failed nodes.")
+
+
+def test_a_standard_service_is_named_in_the_documents_language():
+    positions = [{"id": "a", "text": "Installation und Inbetriebnahme"}, {"id": "b", "text": "Anfahrt"}]
+    deal = deal_of(8, offer__positions=[position | {"unit_net": 100} for position in positions])
+    assert [str(line.text) for line in deal.offer.lines if line.own] == ["Installation and commissioning", "Anfahrt"]
+
+
+def test_the_installation_names_all_that_is_set_up():
+    deal = deal_of(8, preferences__ups=True, backup__tape=True, preferences__nodes_per_site=4)
+    deal.answer({"offer.positions": [{"id": "service.installation", "text": "Set-up", "unit_net": 100}]})
+    contents = str(sold_services(deal.offer)[0].scope().contents)
+    assert contents.endswith("1 witness, 1 backup server, 1 tape drive, 1 UPS")
+
+
+@pytest.mark.slow
+def test_a_standby_site_beside_branches_says_which_site_it_protects():
+    sites = [{"name": "Plant"}, {"name": "Depot", "role": "standby"}, {"name": "Shop", "role": "branch"}]
+    groups = [
+        {"name": name, "site": name, "vcpus": 2, "memory": "4 GiB", "disk": "50 GiB"} for name in ("Plant", "Shop")
+    ]
+    groups[1]["standby"] = False
+    offer = deal_of(8).answer({"sites": sites, "workload.groups": groups}).offer
+    fact = next(fact for fact in key_facts(offer) if fact.kind == "manual" and fact.subject == "site")
+    assert str(fact.label) == "If the main site fails"
+    assert "They run again after about" in str(fact.note)
+    assert str(fact.note).endswith("The VMs of the branches have no such failover.")

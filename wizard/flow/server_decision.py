@@ -170,7 +170,7 @@ def _describe_shortage(verdict: ExistingAssessment | None, design: Design, on: d
     if first.until is None or has_ended(first.until, on):
         shortage = Text("{resource} is not sufficient for the planned VMs", resource=resource)
     else:
-        shortage = Text("{resource} runs out in {day:month}", resource=resource, day=first.until)
+        shortage = Text("{resource} would run out in {day:month}", resource=resource, day=first.until)
     others = dict.fromkeys(_FURTHER_NEEDS[runway.resource] for runway in short if runway.resource != first.resource)
     if not others:
         return shortage

@@ -145,7 +145,9 @@ def test_an_extension_begins_with_what_runs_out():
     project = with_way(estate(year=2022, memory=128 * GIB), MAIN_PLACE, "keep")
     deal = Deal(with_answers(project, {"workload.growth_percent_per_year": 20}))
     until = deal.assessment.existing.lasts_until
-    assert page_one(deal.offer).startswith(f"We keep your 3 servers. Your memory runs out in {until:%B %Y}, so we add")
+    assert page_one(deal.offer).startswith(
+        f"We keep your 3 servers. Your memory would run out in {until:%B %Y}, so we add"
+    )
 
 
 @pytest.mark.slow

@@ -13,7 +13,7 @@ pytestmark = pytest.mark.slow
 
 def test_existing_servers_have_their_verdict_as_the_reason_and_their_rows_are_explained(person):  # noqa: F811
     page = show(person, example("server-check"))
-    assert page.lead.text().startswith("We keep your 3 servers. Your memory runs out in December")
+    assert page.lead.text().startswith("We keep your 3 servers. Your memory would run out in December")
     card = page.hardware
     assert (card.fields["memory_per_node"].isEnabled(), card.fields["nodes_per_site"].isEnabled()) == (False, True)
     assert "existing servers" in card.message == card.accessibleDescription()

@@ -14,6 +14,8 @@ from wizard.documents.offer.plain_language import describe_uncovered_vms
 from wizard.documents.offer.server_failure import ServerFailure, describe_local_loss
 from wizard.documents.offer.site_names import at_any_cluster, short_site_name
 from wizard.documents.offer.storage_summary import describe_pools, describe_unknown_storage
+from wizard.documents.proofs.hardware import tolerated_failures
+from wizard.model.inputs.site_settings import with_site_settings_in_groups
 from wizard.model.labels.names import join_texts, lost_time
 from wizard.model.results.backup_coverage import describe_vms_without_backup
 from wizard.model.results.design import Design, SiteDesign
@@ -46,7 +48,7 @@ def key_facts(offer: Offer) -> list[KeyFact]:
     """Return the facts of an offer with nodes. A design with a blocker makes no promise on failures."""
     facts = [*_vm_facts(offer), *_capacity_facts(offer)]
     if not offer.design.blockers:
-        facts += (*_node_facts(offer), *_site_facts(offer.design))
+        facts += (*_node_facts(offer), *_site_facts(offer))
     return [*facts, *_existing_facts(offer)]
 
 
@@ -106,7 +108,10 @@ def _usable_capacity(offer: Offer) -> KeyFact:
     details += limits
     kind = "qualified" if details else "plain"
     if not limits and offer.spare_growth_percent:
-        details.append(Text("There is headroom for {n} % more VMs and data.", n=offer.spare_growth_percent))
+        headroom = Text("There is headroom for {n} % more VMs and data.")
+        if len(design.clusters) > 1:  # Another cluster may be the one that sets the limit.
+            headroom = Text("Every cluster has headroom for at least {n} % more VMs and data.")
+        details.append(headroom.filled(n=offer.spare_growth_percent))
     if not details and storage.raw_bytes:
         details.append(Text("The drives hold {raw:capacity} raw.", raw=storage.raw_bytes))
     return KeyFact("capacity", kind, label, Text("{usable} usable", usable=size), tuple(details))
@@ -147,9 +152,12 @@ def _restart_fact(label: Text, offer: Offer, clusters: Sequence[Design], sites: 
         if failure.spans_sites:  # The time is that of a whole site.
             restart = Text("They run on another node within {time}.")
         restart = restart.filled(time=approximate_duration(failure.outage_minutes))
+    details = [restart, loss]
+    if (tolerated := tolerated_failures(offer.design)) > 1 and not failure.spans_sites:
+        details.append(Text("The reserve covers {n} failed nodes.", n=tolerated))
     if count_vms_without_ha(offer, sites):
-        return KeyFact("node", "critical", label, Text("Critical VMs restart"), (restart, loss))
-    return KeyFact("node", "restart", label, Text("Its VMs restart"), (restart, loss))
+        return KeyFact("node", "critical", label, Text("Critical VMs restart"), tuple(details))
+    return KeyFact("node", "restart", label, Text("Its VMs restart"), tuple(details))
 
 
 def _repair_fact(label: Text, clusters: Sequence[Design]) -> KeyFact:
@@ -159,9 +167,10 @@ def _repair_fact(label: Text, clusters: Sequence[Design]) -> KeyFact:
     return KeyFact("node", "repair", label, Text("Its VMs are down"), tuple(details))
 
 
-def _site_facts(design: Design) -> Iterator[KeyFact]:
+def _site_facts(offer: Offer) -> Iterator[KeyFact]:
     """Yield what the loss of a site does, else a fire or theft, else that the backup is missing."""
-    facts = list(_failover_facts(design))
+    design = offer.design
+    facts = list(_failover_facts(offer))
     has_manual_failover = any(fact.kind == "manual" for fact in facts)
     if not (has_manual_failover or design.failover_rooms or survives_loss_of_any_site(design)):
         facts += _backup_facts(design)
@@ -172,7 +181,8 @@ def _site_facts(design: Design) -> Iterator[KeyFact]:
     yield from facts
 
 
-def _failover_facts(design: Design) -> Iterator[KeyFact]:
+def _failover_facts(offer: Offer) -> Iterator[KeyFact]:
+    design = offer.design
     label = Text("If a site fails")
     if survives_loss_of_any_site(design):
         lost = max(cluster.design.recovery.rpo_minutes or 0 for cluster in design.clusters)
@@ -187,10 +197,28 @@ def _failover_facts(design: Design) -> Iterator[KeyFact]:
             yield KeyFact("site", "rooms", label, Text("Automatic failover"), (takeover, loss))
             continue
         start = Text("An administrator starts its VMs at another site.")
-        if design.standby is not None and design.standby.unprotected_guests:
+        uncovered = list(describe_uncovered_vms(design))
+        if _omits_only_branches(offer):
+            label = Text("If the main site fails")
+            uncovered[0] = Text("The VMs of the branches have no such failover.")
+        elif uncovered:
             start = Text("An administrator starts only selected VMs at another site.")
-        yield KeyFact("site", "manual", label, Text("Manual failover"), (start, loss, *describe_uncovered_vms(design)))
+        time = Text("They run again after {time}.", time=approximate_duration(failover.rto_minutes))
+        yield KeyFact("site", "manual", label, Text("Manual failover"), (start, time, loss, *uncovered))
         return
+
+
+def _omits_only_branches(offer: Offer) -> bool:
+    """Return whether the standby site takes over every VM of the one main site, and none of a branch."""
+    standby = offer.design.standby
+    sites = offer.project.sites
+    if standby is None or standby.site is None or sum(site.role == "data" for site in sites) != 1:
+        return False
+    branches = {site.name for site in sites if site.role == "branch"}
+    groups = with_site_settings_in_groups(offer.project).workload.groups
+    in_branches = sum(group.count for group in groups if group.site in branches)
+    covers_others = all(group.standby for group in groups if group.site not in branches)
+    return covers_others and 0 < in_branches == standby.unprotected_guests
 
 
 def _backup_facts(design: Design) -> Iterator[KeyFact]:

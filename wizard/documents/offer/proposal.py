@@ -23,6 +23,7 @@ from wizard.model.results.estate import project_estate
 from wizard.model.sales.offer import Offer
 from wizard.model.values.text import Text
 
+_MAX_PARAGRAPHS: Final = 2
 _SERVICE_KEYS: Final = ("service.installation", "service.migration", "service.training")
 
 
@@ -35,9 +36,9 @@ def proposal_blocks(source: DocumentSource, crowding: Crowding) -> Iterator[Bloc
     yield from revision_blocks(source, crowding)
     if goal := truncate_line(offer.project.offer.goal, MAX_SENTENCE_LENGTH):
         yield Paragraph(goal, "lead")
-    own_words = " ".join(offer.introduction.split()) if source.has_sellers_language else ""
+    own_words = offer.introduction.strip() if source.has_sellers_language else ""
     if own_words:
-        yield Paragraph(own_words, "lead")
+        yield from (Paragraph(line, "lead") for line in _paragraphs(own_words))
     elif introduction := render(standard_introduction(offer)):
         yield Paragraph(introduction, "lead", render(describe_system(offer.design)) if offer.design.has_nodes else "")
     shows_picture = Crowding.PICTURE_IN_SIZING not in crowding
@@ -47,6 +48,13 @@ def proposal_blocks(source: DocumentSource, crowding: Crowding) -> Iterator[Bloc
         yield Paragraph(limits, "lead")  # Without key facts, the seller's words must not replace these.
     if shows_picture:
         yield from picture_blocks(source)
+
+
+def _paragraphs(words: str) -> list[str]:
+    """Keep the first line breaks, such as that after a salutation. More would push the total off the page."""
+    lines = [" ".join(line.split()) for line in words.splitlines() if line.strip()]
+    last = " ".join(lines[_MAX_PARAGRAPHS - 1 :])
+    return [line for line in (*lines[: _MAX_PARAGRAPHS - 1], last) if line]
 
 
 def _fact_blocks(source: DocumentSource, *, shows_picture: bool) -> Iterator[KeyFigures]:
@@ -74,7 +82,9 @@ def _describe_proposal(offer: Offer) -> Iterator[Text]:
     existing = offer.project.existing
     platform = HYPERVISOR_NAMES.get("proxmox" if existing.runs_proxmox else existing.hypervisor or "")
     hosts = project_estate(offer.project).hosts if existing.servers else 0
-    if design.retained_nodes:
+    if _only_extends(offer):
+        text = Text("We propose to extend what you run today: {system}.")
+    elif design.retained_nodes:
         text = Text("We propose {system}, for which we reuse existing servers.")
     elif hosts and platform:
         text = Text("We propose {system} to replace your {n:server|servers} running {platform}.")
@@ -90,7 +100,16 @@ def _describe_proposal(offer: Offer) -> Iterator[Text]:
         text = Text("We propose {system}.")
     yield text.filled(system=describe_system(design), n=hosts, platform=platform or "")
     if standby := sum(nodes.count for nodes in design.standby_nodes):
-        yield Text("{n:more server stands by|more servers stand by} at another site.", n=standby)
+        total = standby + sum(nodes.count for nodes in design.active_nodes)
+        text = Text("{n:more server stands by|more servers stand by} at another site, which makes {total} in all.")
+        yield text.filled(n=standby, total=total)
+
+
+def _only_extends(offer: Offer) -> bool:
+    """Return whether the offer adds parts to servers that already run Proxmox VE, and no node."""
+    keeps_all = bool(offer.design.retained_nodes) and all(nodes.owned for nodes in offer.design.cluster_nodes)
+    has_parts = any(line.counted and line.group == "nodes" for line in offer.lines)
+    return keeps_all and has_parts and offer.project.existing.runs_proxmox
 
 
 def _sold_services(offer: Offer) -> list[str]:
@@ -100,7 +119,7 @@ def _sold_services(offer: Offer) -> list[str]:
 
 def _describe_services(offer: Offer) -> Iterator[Text]:
     phrases = {
-        "service.installation": Text("install the system"),
+        "service.installation": Text("fit the new parts") if _only_extends(offer) else Text("install the system"),
         "service.migration": Text("migrate your virtual machines (VMs)"),
         "service.training": Text("train your administrators"),
     }

@@ -12,9 +12,9 @@ from wizard.model.sales.offer import Offer, Remark
 from wizard.model.values.text import Text
 
 _CHANGES: Final = {
-    "solution": Text("another solution"),
+    "solution": Text("a different solution"),
     "services": Text("other services"),
-    "capacity": Text("another capacity"),
+    "capacity": Text("a different capacity"),
     "node": Text("other consequences of a node failure"),
     "site": Text("another protection against the loss of a site"),
     "existing": Text("other facts on the existing equipment"),
