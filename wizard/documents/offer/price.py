@@ -91,19 +91,19 @@ def conditions_table(source: DocumentSource) -> Table:
 
 
 def price_note_blocks(source: DocumentSource, crowding: Crowding) -> Iterator[Block]:
-    """Yield the grey note. On a crowded page, it only has the example prices and the licences."""
+    """Yield the grey note. On a crowded page, it leaves out what can follow the parts."""
     notes = list(example_price_notes(source))
     if Crowding.NOTE_AFTER_PARTS not in crowding:
         notes += further_price_notes(source)
     else:
-        notes += _first_page_licence_notes(source)
+        notes += _first_page_licence_notes(source, crowding)
     if notes:
         yield Paragraph(" ".join(notes), "small")
 
 
-def _first_page_licence_notes(source: DocumentSource) -> list[str]:
-    """Return what an offer's total assumes about licences. It can cost much money, so it stays beside the total."""
-    if source.is_bill or source.is_report or itemised_licences(source):
+def _first_page_licence_notes(source: DocumentSource, crowding: Crowding) -> list[str]:
+    """Return what an offer's total assumes about licences, if page 1 lacks the list that excludes them."""
+    if Crowding.LISTS_ON_NEXT_PAGE not in crowding or source.is_report or itemised_licences(source):
         return []
     return list(licence_notes(source, with_amount=False))
 
@@ -131,7 +131,7 @@ def parts_chapter(source: DocumentSource, crowding: Crowding = Crowding.NONE) ->
     if source.marks_examples:
         notes.insert(0, render(Text("{mark} Indicative price.", mark=EXAMPLE_MARK)))
     if Crowding.NOTE_AFTER_PARTS in crowding:
-        on_first_page = _first_page_licence_notes(source)
+        on_first_page = _first_page_licence_notes(source, crowding)
         notes += (note for note in further_price_notes(source) if note not in on_first_page)
     if notes:
         yield Paragraph(" ".join(notes), "small")
