@@ -177,7 +177,7 @@ def test_an_audience_saved_by_an_earlier_version_keeps_its_chapters():
     update_settings(lambda settings: settings.model_copy(update={"document": "offer"}))
     assert {"drill", "design"} < resolve_edition(Order(), "indication")[1]
     update_settings(lambda settings: settings.model_copy(update={"chapters": {"offer": ("comparing", "drill")}}))
-    assert resolve_edition(Order(), "indication") == ("offer", {"glance", "drill"})
+    assert resolve_edition(Order(), "indication") == ("offer", {"glance", "drill", "services", "vms"})
 
 
 def test_the_pictures_are_saved_for_slides():
