@@ -63,7 +63,7 @@ def choose_tape(stored_bytes: int, context: Context) -> TapeChoice | None:
     """
     choices = []
     for device in context.catalogue.tape_drives:
-        if device.mount == "internal":
+        if device.mount == "internal" or (context.answers.backup.tape_library and device.slots <= 1):
             continue
         choice = _build_tape_choice(device, stored_bytes, context)
         if choice is not None:

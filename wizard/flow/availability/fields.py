@@ -36,7 +36,7 @@ TARGET_PATHS: Final = (
     "backup.encrypted",
     "backup.own_network",
 )
-MEDIA_PATHS: Final = ("backup.tape_sets", "backup.removable_sets")
+MEDIA_PATHS: Final = ("backup.tape_sets", "backup.tape_library", "backup.removable_sets")
 _COPY_PATHS: Final = ("backup.offsite", "backup.tape", "backup.removable")
 _ROW_PATHS: Final = (
     "backup.product",
@@ -111,10 +111,10 @@ def offline_details(state: BackupState) -> set[str]:
     """Return the fields under the Details of Offline copy."""
     paths = set()
     if state.shows_copies and state.answers.tape:
-        paths.add("backup.tape_sets")
+        paths |= {"backup.tape_sets", "backup.tape_library"}
     if state.shows_copies and state.answers.removable:
         paths.add("backup.removable_sets")
-    if len(paths) > 1:
+    if paths >= {"backup.tape_sets", "backup.removable_sets"}:
         paths.add("backup.removable")  # The segments select only the tape, so this tick removes the disks.
     return paths
 
