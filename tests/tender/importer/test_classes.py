@@ -116,3 +116,32 @@ def test_a_column_of_mostly_unknown_marks_is_found_and_keeps_its_answers(tmp_pat
     rows = read_requirements(path).requirements
     assert [row.unknown_mark for row in rows] == ["D", "D", ""]
     assert rows[0].own_answer([TenderAnswer(row=2, requirement="a · M/D: D")])
+
+
+def read_numbered(folder, *rows):
+    path = folder / "list.csv"
+    path.write_text("\n".join(("Ref;Requirement;Priority;Compliant", *rows)), encoding="utf-8")
+    return read_requirements(path)
+
+
+@pytest.mark.parametrize(
+    ("heading", "first", "second"), [("A", "A1", "A2"), ("II", "1", "2"), ("100", "101", "102"), ("1.0", "1.1", "1.2")]
+)
+def test_a_short_title_without_a_class_is_a_heading(tmp_path, heading, first, second):
+    listed = read_numbered(tmp_path, f"{heading};Backup;;", f"{first};Daily backups;M;", f"{second};Encryption;M;")
+    assert [(row.id, row.klass, row.headings) for row in listed.requirements] == [
+        (first, "exclusion", ("Backup",)),
+        (second, "exclusion", ("Backup",)),
+    ]
+
+
+@pytest.mark.parametrize("text", ["Redundant power supplies", "The manual must be in English", "At least 3 nodes"])
+def test_a_requirement_that_lacks_its_class_stays_one(tmp_path, text):
+    listed = read_numbered(tmp_path, "1;Daily backups;M;", f"2;{text};;", "3;Encryption;M;")
+    assert [row.id for row in listed.requirements] == ["1", "2", "3"]
+
+
+def test_a_heading_that_could_be_a_requirement_is_named(tmp_path):
+    listed = read_numbered(tmp_path, "1;Backup;;", "2;Daily backups;M;", "3;Delivery terms;;", "4;Free delivery;M;")
+    assert [row.id for row in listed.requirements] == ["2", "4"]
+    assert listed.unclassified_titles == ("Delivery terms",)

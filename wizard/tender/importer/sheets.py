@@ -9,8 +9,9 @@ from typing import get_args
 
 from wizard.checkpoint import with_checkpoints
 from wizard.importers.columns.cells import normalise_heading
-from wizard.importers.columns.headings import REQUIREMENT_WORDS
+from wizard.importers.columns.headings import GUEST_HEADINGS, REQUIREMENT_WORDS, match_headings
 from wizard.importers.columns.requirement_columns import heading_bound, split_header
+from wizard.importers.columns.rows import locate_header
 from wizard.importers.files.tables import RawTable
 from wizard.model.imported.column_meanings import ColumnMeaning, TableInterpretation
 from wizard.model.inputs.tender import SHEET_SEPARATOR, RequirementField, RequirementList
@@ -91,8 +92,18 @@ def combine_sheets(results: Sequence[SheetResult]) -> ReadResult:
     first, *others = lists.values()
     if others or is_any_left_out:
         first, *others = _with_sheet_names([(results[index], listed) for index, listed in lists.items()])
-    unread = tuple(result.table.name for index, result in enumerate(results) if index not in lists)
-    return summaries, replace(first, others=tuple(others), unread_sheets=unread)
+    unread = [result.table for index, result in enumerate(results) if index not in lists]
+    vm_sheets = tuple(table.name for table in unread if _lists_vms(table))
+    to_fill = tuple(table.name for table in unread if table.name not in vm_sheets)
+    return summaries, replace(first, others=tuple(others), unread_sheets=to_fill, vm_sheets=vm_sheets)
+
+
+def _lists_vms(table: RawTable) -> bool:
+    """Return whether a sheet has columns for processors and memory, and none for prices."""
+    header = locate_header(table).header
+    fields = {match.field for match in match_headings(header, GUEST_HEADINGS) if match is not None}
+    has_prices = any(_has_word(heading, "price_words") for heading in header)
+    return {"vcpus", "memory"} <= fields and not has_prices
 
 
 def _is_list(result: SheetResult, listed: RequirementList) -> bool:
@@ -103,7 +114,7 @@ def _is_list(result: SheetResult, listed: RequirementList) -> bool:
     if "answer" in listed.columns or listed.marks or has_classes:
         return True
     headings = [column.heading for column in result.summary.columns]
-    if any(_has_word(heading, "price_words") for heading in headings):
+    if any(_has_word(heading, "price_words") for heading in headings) or _lists_vms(result.table):
         return False
     return listed.is_fillable or _has_word(listed.headings["text"], "list_words") or any(map(heading_bound, headings))
 

@@ -16,7 +16,6 @@ from wizard.model.imported.column_meanings import (
     ColumnCertainty,
     ColumnMeaning,
     TableInterpretation,
-    cell_as_text,
     cells_as_text,
 )
 from wizard.model.inputs.tender import (
@@ -37,18 +36,13 @@ from wizard.tender.importer.classes import (
     declares_exclusion,
     find_class_columns,
 )
+from wizard.tender.importer.titles import ClassTitle, cell_text, find_class_titles, is_short_title, non_empty_texts
 from wizard.tender.marks import normalise_mark
 
 _HEADER_SEARCH_ROWS = 60
 _PREVIEW_ROWS = 3
 _MAX_DEPTH = 4
-_SENTENCE = re.compile(r"\d|[.?!]\s*$|(\S+\s+){8}")
-"""Features of a sentence that a section heading does not have."""
 _SECTION_NUMBER = re.compile(r"(\d+(?:\.\d+)*)\.?\s")
-_NUMBERED_PART = re.compile(
-    r"\b(lot|los|part|teil|section|abschnitt|chapter|kapitel|annex|anlage|type?) \d+\b", re.IGNORECASE
-)
-"""Such as “Lot 2” or “Anlage 3”."""
 _NUMBERED_HEADING_CELLS = 2
 
 
@@ -70,20 +64,20 @@ def table_titles(table: RawTable, overrides: Mapping[str, str]) -> list[str]:
     """Return the titles above a table's header row."""
     body, _ = split_header(table, overrides)
     count = max(len(table.rows) - len(body.rows), 0)
-    rows = map(_non_empty_texts, (table.header, *(cells for _, cells in table.rows[:count]))[:count])
-    return [texts[0] for texts in rows if len(texts) == 1 and _is_short_title(texts[0])]
+    rows = map(non_empty_texts, (table.header, *(cells for _, cells in table.rows[:count]))[:count])
+    return [texts[0] for texts in rows if len(texts) == 1 and is_short_title(texts[0])]
 
 
 def _has_requirements(body: RawTable, header: RequirementHeader) -> bool:
     """Whether a requirements column is known; a title such as "Specification" above a wider table is not one."""
-    is_title = len(_non_empty_texts(header.headings)) == 1 and any(_non_empty_texts(row)[1:] for _, row in body.rows)
+    is_title = len(non_empty_texts(header.headings)) == 1 and any(non_empty_texts(row)[1:] for _, row in body.rows)
     return "text" in header.columns and not is_title
 
 
 def _start_at_fullest_row(table: RawTable) -> RawTable:
     """Use the fullest row as the header, so that the user can pick columns if no heading is known."""
     rows = [table.header, *(cells_as_text(cells) for _, cells in table.rows[:_HEADER_SEARCH_ROWS])]
-    index = max(range(len(rows)), key=lambda index: len(_non_empty_texts(rows[index])))
+    index = max(range(len(rows)), key=lambda index: len(non_empty_texts(rows[index])))
     return replace(table, header=rows[index], rows=table.rows[index:])
 
 
@@ -119,12 +113,13 @@ def _parse_list(
     free = [column for column in range(len(header.headings)) if column not in taken]
     classes = ClassColumns()
     if overrides.get("class") != "":
-        data_rows = [cells for _, cells in table.rows if len(_non_empty_texts(cells)) > 1]
+        data_rows = [cells for _, cells in table.rows if len(non_empty_texts(cells)) > 1]
         classes = find_class_columns(header.headings, data_rows, free, likely, explicit="class" in overrides)
     if classes.columns:
         columns["class"] = classes.columns[0]
+    titles = find_class_titles(table.rows, columns, classes)
     requirements = tuple(
-        _iter_requirements(table.rows, header, columns, classes, classless=overrides.get("class") == "")
+        _iter_requirements(table.rows, header, columns, classes, titles, classless=overrides.get("class") == "")
     )
     headings = {field: header.headings[column] for field, column in columns.items()}
     headings |= {field: "" for field in REQUIREMENT_HEADINGS if overrides.get(field) == ""}
@@ -145,12 +140,9 @@ def _parse_list(
         header.status_columns,
         is_fillable=header.is_answerable,
         empty_columns=empty_columns,
+        unclassified_titles=tuple(title.text for title in titles.values() if title.is_doubtful),
         proposed_field=lacking if len(empty_columns) == 1 and lacking not in headings else None,
     )
-
-
-def _non_empty_texts(cells: Sequence[Cell]) -> list[str]:
-    return [text for cell in cells if (text := str(cell).strip())]
 
 
 class _SectionHeadings:
@@ -171,7 +163,7 @@ class _SectionHeadings:
             self._adjacent = []
             self._continues_numbers = False
             return
-        self._adjacent = [*filter(_is_short_title, self._adjacent[-_MAX_DEPTH:]), title]
+        self._adjacent = [*filter(is_short_title, self._adjacent[-_MAX_DEPTH:]), title]
         self._unnumbered = [*self._unnumbered[: -len(self._adjacent)], *self._adjacent]
 
     def above(self, row_id: str) -> tuple[str, ...]:
@@ -190,6 +182,7 @@ def _iter_requirements(
     header: RequirementHeader,
     columns: Mapping[RequirementField, int],
     classes: ClassColumns,
+    titles: Mapping[int, ClassTitle],
     *,
     classless: bool,
 ) -> Iterator[Requirement]:
@@ -199,16 +192,19 @@ def _iter_requirements(
     sections = _SectionHeadings()
     bound = heading_bound(header.headings[columns["text"]])
     section_class: RequirementClass | None = None
-    ids = [_cell_text(cells, columns.get("id")).strip().rstrip(".") for _, cells in rows]
+    ids = [cell_text(cells, columns.get("id")).strip().rstrip(".") for _, cells in rows]
     for index, (number, cells) in enumerate(rows):
         row_id = ids[index]
         next_id = ids[index + 1] if index + 1 < len(ids) else ""
-        text = _cell_text(cells, columns["text"])
-        filled = _non_empty_texts(cells)
+        text = cell_text(cells, columns["text"])
+        filled = non_empty_texts(cells)
         if text.strip() and "id" in columns and "comment" in columns:  # a heading may have a remark
-            filled = _non_empty_texts([cell for column, cell in enumerate(cells) if column != columns["comment"]])
+            filled = non_empty_texts([cell for column, cell in enumerate(cells) if column != columns["comment"]])
         numbered = len(filled) == _NUMBERED_HEADING_CELLS and bool(row_id) and next_id.startswith(f"{row_id}.")
-        if (len(filled) == 1 or numbered) and _is_section_heading(filled[-1], text, numbered="id" in columns):
+        has_id = "id" in columns
+        if number in titles or (
+            (len(filled) == 1 or numbered) and _is_section_heading(filled[-1], text, numbered=has_id)
+        ):
             title = filled[-1]
             sections.add(title, row_id if numbered else _section_number(title))
             section_class = class_from_section_heading(title) or section_class
@@ -216,7 +212,7 @@ def _iter_requirements(
             continue
         if text.strip() == header.headings[columns["text"]]:
             continue
-        others = reader.read_row([_cell_text(cells, column) for column in range(len(cells))])
+        others = reader.read_row([cell_text(cells, column) for column in range(len(cells))])
         if not text.strip() and any(other.is_value for other in others):
             text = previous  # a feature merged over several rows
         if not text.strip():
@@ -225,14 +221,14 @@ def _iter_requirements(
         klass, class_text = classify_requirement(classes, cells, text, section_class)
         if klass is None:
             klass = "exclusion" if classless else "unknown"
-        answer_texts = {field: _cell_text(cells, columns.get(field)) for field in ANSWER_FIELDS}
-        status_texts = {status: _cell_text(cells, column) for status, column in header.status_columns.items()}
+        answer_texts = {field: cell_text(cells, columns.get(field)) for field in ANSWER_FIELDS}
+        status_texts = {status: cell_text(cells, column) for status, column in header.status_columns.items()}
         yield Requirement(
             row=number,
-            id=_cell_text(cells, columns.get("id")).strip(),
+            id=cell_text(cells, columns.get("id")).strip(),
             text=text,
             klass=klass,
-            weight=_cell_text(cells, columns.get("weight")).strip(),
+            weight=cell_text(cells, columns.get("weight")).strip(),
             class_words=class_text,
             beside=(*sections.above(row_id), *(other.text for other in others)),
             written=read_bidder_answer(answer_texts, status_texts),
@@ -254,21 +250,11 @@ def _section_number(title: str) -> str:
     return match[1] if match else ""
 
 
-def _cell_text(cells: Sequence[Cell], column: int | None) -> str:
-    if column is None or column >= len(cells):
-        return ""
-    return cell_as_text(cells[column])
-
-
 def _is_section_heading(content: str, text: str, *, numbered: bool) -> bool:
     """Whether a row's only text is a section heading: it lacks a number in a numbered list, or names a class."""
     if not text.strip():
         return True
-    return _is_short_title(content) and (numbered or class_from_section_heading(content) is not None)
-
-
-def _is_short_title(text: str) -> bool:
-    return not _SENTENCE.search(_NUMBERED_PART.sub("", text.lstrip("0123456789. ")))
+    return is_short_title(content) and (numbered or class_from_section_heading(content) is not None)
 
 
 def under_headings(requirement: Requirement, headings: tuple[str, ...]) -> Requirement:
