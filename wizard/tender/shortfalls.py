@@ -3,14 +3,15 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from typing import Final
 
 from wizard.model.inputs.tender import Amount, Proof
 from wizard.model.values.units import SECONDS_PER_DAY
+from wizard.tender.parsing.conditions import RequirementCondition
 from wizard.tender.parsing.parser import stated_minimums
 
-_NUMBER_WORDS: Final = {
+NUMBER_WORDS: Final = {
     word: number
     for words in ("two three four five six seven eight nine ten", "zwei drei vier fünf sechs sieben acht neun zehn")
     for number, word in enumerate(words.split(), start=2)
@@ -18,7 +19,7 @@ _NUMBER_WORDS: Final = {
 _COUNT: Final = re.compile(
     r"(?P<limit>(?:at most|not? more than|up to|max\S*(?: of)?|höchstens|nicht mehr als|bis zu|[<≤]=?) ?)?"
     r"(?P<failed>(?:failure|loss) of (?:any |up to )?|ausfall (?:von )?(?:bis zu )?)?"
-    rf"(?<![\w.,+])(?P<number>\d{{1,6}}|{'|'.join(_NUMBER_WORDS)}) (?:(?:physi|identi|baugleich)\w* )?(?:cpu[- ])?"
+    rf"(?<![\w.,+])(?P<number>\d{{1,6}}|{'|'.join(NUMBER_WORDS)}) (?:(?:physi|identi|baugleich)\w* )?(?:cpu[- ])?"
     r"(?:(?P<cores>cores|kernen?)|nodes|hosts|knoten)\b"
 )
 """As in “32 physical cores” or “höchstens vier Knoten”."""
@@ -63,7 +64,7 @@ def smaller_counts(text: str, cited: Sequence[Proof]) -> dict[Proof, Amount]:
         if match["cores"]:
             subject = "cores"
         if not match["limit"]:
-            asked[subject].append(Amount("count", _NUMBER_WORDS.get(match["number"]) or int(match["number"])))
+            asked[subject].append(Amount("count", NUMBER_WORDS.get(match["number"]) or int(match["number"])))
     short: dict[Proof, Amount] = {}
     for subject, amounts in asked.items():
         counts = [proof for proof in cited if proof.subject.endswith(subject) and proof.subject != "backup servers"]
@@ -98,6 +99,25 @@ def shorter_periods(text: str, subjects: Sequence[str], proofs: Sequence[Proof])
     if "kept" in subjects and not all(_is_kept(amount, kinds, proofs) for amount, kinds in minimums):
         short += (proof for proof in proofs if proof.subject in ("kept", "oldest"))
     return tuple(short)
+
+
+def required_periods(text: str, short: Sequence[Proof]) -> Iterator[RequirementCondition]:
+    """Yield the subscription term and the retention with which a row's ``short`` periods would be long enough."""
+    subjects = {proof.subject for proof in short}
+    minimums = list(stated_minimums(text))
+    months = [amount for amount, _ in minimums if amount.unit == "months"]
+    if "subscription" in subjects and months:
+        yield RequirementCondition("subscription", min(months, key=lambda amount: amount.number), "at least")
+    if "kept" not in subjects:
+        return
+    for amount, kinds in minimums:
+        if "monthly" in kinds and amount.unit in ("count", "months"):
+            yield RequirementCondition(
+                "kept", Amount("months", amount.number), "at least", kinds=frozenset(("monthly",))
+            )
+        elif amount.unit == "seconds" or (amount.unit == "count" and "daily" in kinds):
+            seconds = amount.number if amount.unit == "seconds" else amount.number * SECONDS_PER_DAY
+            yield RequirementCondition("kept", Amount("seconds", seconds), "at least", kinds=frozenset(("daily",)))
 
 
 def _is_kept(amount: Amount, kinds: set[str], proofs: Sequence[Proof]) -> bool:
