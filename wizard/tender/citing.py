@@ -32,7 +32,8 @@ def short_facts(answer: Answer) -> tuple[Proof, ...]:
     if not (answer.is_missed or answer.falls_short):
         return ()
     sizes = tuple(fact for fact in answer.hinted if fact.amount and fact.amount.unit in ("bytes", "gigahertz"))
-    return answer.short_cited or (sizes if not answer.is_missed else ()) or answer.hinted
+    short = answer.short_cited or (sizes if not answer.is_missed else ()) or answer.hinted
+    return _distinct((*answer.lacking, *short))
 
 
 def ticked_facts(project: Project, answer: Answer) -> tuple[Proof, ...]:

@@ -31,7 +31,7 @@ _EXCLUSIVE_KINDS = tuple(
     )
 )
 """A figure with one kind of a set is known to lack the others that it does not list."""
-_BACKUP_EXTRAS = ("tape", "elsewhere")
+BACKUP_EXTRAS = ("tape", "elsewhere")
 """Subjects that a designed backup lacks if they have no figure."""
 
 
@@ -88,7 +88,7 @@ def misses_condition(proofs: Sequence[Proof], condition: RequirementCondition) -
     if not relevant:
         has_backup = any(proof.subject == "backup" for proof in proofs)
         is_absent = all(proof.subject != condition.subject for proof in proofs)
-        return condition.subject in _BACKUP_EXTRAS and has_backup and is_absent
+        return condition.subject in BACKUP_EXTRAS and has_backup and is_absent
     if condition.subject == "servers" and condition.comparison not in UPPER_LIMITS:
         relevant = [proof for proof in relevant if proof.bound != "at most"]
     if condition.speed is not None:

@@ -18,6 +18,7 @@ from wizard.model.labels.names import join_texts, name_requirements
 from wizard.model.sales.offer import Offer
 from wizard.model.values.judgement import Level
 from wizard.model.values.text import Language, Text
+from wizard.tender.items import describe_item_question
 
 TaskPlace = Literal["support", "backup", "design", "prices"]
 
@@ -75,6 +76,8 @@ def answer_tasks(answers: Sequence[Answer]) -> Iterator[BidTask]:
         if answer.status in MET_STATUSES and answer.is_explained and (answer.is_missed or answer.falls_short):
             text = Text("In {name}, the bid has “{figure}”.", name=row.name, figure=answer.hint or "")
             yield BidTask("compare", text, Text("You explained a yes"), row=row)
+        if answer.status in MET_STATUSES and answer.doubted:
+            yield BidTask("compare", describe_item_question(row.name, answer.doubted), Text("Your yes"), row=row)
         if row.klass not in ("evaluated", "unknown"):
             continue
         if answer.status in ("not", "partly"):

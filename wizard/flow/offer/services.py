@@ -327,8 +327,31 @@ def with_current_services(project: Project, hardware: Configuration) -> Project:
 
 def service_key(position: OwnPosition) -> str | None:
     """Return the key of the standard service that a position is, if it is one."""
-    key = position.id.removeprefix("service.")
+    return service_key_of(position.id)
+
+
+def service_key_of(position_id: str) -> str | None:
+    """Return the key of the standard service that has this ID, if any does."""
+    key = position_id.removeprefix("service.")
     return key if key in STANDARD_SERVICES else None
+
+
+def with_service(
+    project: Project, key: str, days: Decimal, rate: Decimal, language: Language, least_days: Decimal = ZERO
+) -> Project:
+    """Return the project with one proposed service in its total. ``least_days`` stay, whatever the estimate becomes."""
+    group, unit, label = STANDARD_SERVICES[key]
+    positions = {position.id: position for position in project.offer.positions}
+    new = OwnPosition(id=f"service.{key}", text=label.render(language), group=group, unit=unit)
+    position = validated_copy(positions.get(new.id, new), kind=None)
+    if days and position.quantity is None:
+        is_own_rate = any(other.proposed and other.proposed.is_own_rate for other in positions.values())
+        position = _with_proposal(position, ServiceProposal(quantity=days, unit_net=rate, is_own_rate=is_own_rate))
+    if least_days > (position.quantity or ZERO) and position.unit == "day":
+        position = validated_copy(position, quantity=least_days)
+    if position.unit_net is None and not (position.list_net or position.purchase_net):
+        position = validated_copy(position, unit_net=rate)
+    return replace_offer_lists(project, positions=tuple({**positions, position.id: position}.values()))
 
 
 def with_day_rate(project: Project, rate: Decimal, *, is_own: bool = False) -> Project:
