@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
+from decimal import Decimal
 from fractions import Fraction
 from itertools import islice
 from typing import Final, NamedTuple, TypeVar
@@ -13,6 +14,7 @@ from wizard.engine.compute.memory import platform_memory_sets
 from wizard.engine.requirements.defaults import resolve_answers
 from wizard.engine.requirements.design_standard import enforced_limits
 from wizard.flow.configurator.rows import design_values, shown_cluster
+from wizard.flow.offer.services import estimate_service_days, with_service
 from wizard.flow.project.defaults import add_assumed_retention
 from wizard.flow.sizing import Sizer
 from wizard.model.inputs.answers import AnswerChanges
@@ -23,9 +25,12 @@ from wizard.model.labels.pin_table import main_nodes
 from wizard.model.parts.catalogue import Cpu, Drive, Part, Platform
 from wizard.model.parts.topology import Topology
 from wizard.model.results.design import Design
-from wizard.model.values.units import MONTHS_PER_YEAR, SECONDS_PER_DAY, ceil_div, ceil_exact
+from wizard.model.values.money import ZERO
+from wizard.model.values.units import MONTHS_PER_YEAR, SECONDS_PER_DAY, SECONDS_PER_MINUTE, ceil_div, ceil_exact
+from wizard.persistence.languages import language
 from wizard.tender.condition_checks import meets_bound, meets_size
 from wizard.tender.parsing.conditions import UPPER_LIMITS, RequirementCondition
+from wizard.tender.parsing.items import SERVICE_ITEMS
 
 _PartT = TypeVar("_PartT", bound=Part)
 _MAX_CANDIDATES: Final = 4
@@ -33,6 +38,9 @@ _MAX_CANDIDATES: Final = 4
 BACKUP_SUBJECTS: Final = ("backup space", "backup", "kept", "tape", "elsewhere")
 """The capacity comes first: without VMs, nothing else buys a backup server."""
 _CPU_SUBJECTS: Final = ("processors", "processor cores", "cores", "threads", "clock")
+SIZING_SUBJECTS: Final = (*_CPU_SUBJECTS, "memory", "drives", "capacity", "raw")
+"""The subjects that say how large the servers are."""
+UPS_RUNTIME_RULE: Final = "ups.minimum_runtime"
 
 
 @dataclass(frozen=True, slots=True)
@@ -44,6 +52,8 @@ class Situation:
     proofs: Sequence[Proof]
     wanted: Sequence[RequirementCondition]
     sizer: Sizer
+    day_rate: Decimal = ZERO
+    """The rate of a service that is added."""
 
     def conditions(self, *subjects: str) -> list[RequirementCondition]:
         """Return the wanted conditions on some subjects."""
@@ -335,15 +345,56 @@ def _requirements(condition: RequirementCondition, situation: Situation) -> Iter
             yield {"backup.wanted": True, **({"backup.encrypted": True} if "encrypted" in condition.kinds else {})}
         case "backup space" if condition.amount is not None and condition.comparison not in UPPER_LIMITS:
             yield _with_backup({"backup.min_capacity": _whole_amount(condition)}, situation)
-        case "tape":
-            yield {"backup.tape": True}
-        case "elsewhere":
-            yield from ({"backup.offsite": mode} for mode in ("hosted", "one-way"))
+        case "tape" | "tape device":
+            library = {"backup.tape_library": True} if "library" in condition.kinds else {}
+            yield _with_backup({"backup.tape": True, **library}, situation)
+        case "elsewhere" | "offsite copy":
+            yield from (_with_backup({"backup.offsite": mode}, situation) for mode in ("hosted", "one-way"))
         case "kept" if "monthly" in condition.kinds:
             monthly = {"backup.keep.monthly": _whole_amount(condition)}
             yield _with_backup(add_assumed_retention(situation.project, situation.sizer.rulebook, monthly), situation)
         case "kept" if condition.amount is not None and condition.amount.unit == "seconds":
             yield _with_backup(_retention_of(_whole_amount(condition, SECONDS_PER_DAY), situation), situation)
+
+
+def _switches(condition: RequirementCondition, situation: Situation) -> Iterator[AnswerChanges]:
+    new = {"preferences.new_switches": True}
+    yield new
+    if condition.speed is not None:
+        yield {**new, "preferences.vm_gbps": ceil_exact(condition.speed[1])}
+
+
+def _ups(condition: RequirementCondition, situation: Situation) -> Iterator[AnswerChanges]:
+    minutes = _whole_amount(condition, SECONDS_PER_MINUTE)
+    rules = situation.project.rules
+    if minutes > situation.sizer.rulebook.with_changes(rules)(UPS_RUNTIME_RULE):
+        # As a rule, the runtime also holds for the load of a later design.
+        yield {"preferences.ups": True, "rules": {**rules, UPS_RUNTIME_RULE: minutes}}
+    else:
+        yield {"preferences.ups": True}
+
+
+def _services(condition: RequirementCondition, situation: Situation) -> Iterator[AnswerChanges]:
+    """Yield the service with its estimated days, or with those that the row names if they are more."""
+    project = situation.project
+    if situation.design is None:
+        return
+    rules = situation.sizer.rulebook.with_changes(project.rules)
+    days = estimate_service_days(project, situation.design.configuration, rules).get(condition.subject, ZERO)
+    least = ZERO if condition.amount is None else Decimal(_whole_amount(condition))
+    if days or least:
+        locale = language(project.customer.language)
+        changed = with_service(project, condition.subject, days, situation.day_rate, locale, least)
+        yield {"offer.positions": changed.offer.positions}
+
+
+def _licences(condition: RequirementCondition, situation: Situation) -> Iterator[AnswerChanges]:
+    """Yield the licences as items. A buyer who asks for them does not bring today's."""
+    products = [product for product in ("windows", "sql") if product in condition.kinds] or ["windows"]
+    sold = {"licences.in_offer": True, **{f"licences.{product}_moves": "no" for product in products}}
+    yield sold
+    if "windows-datacenter" in condition.kinds:
+        yield {**sold, "licences.windows": "per-host"}
 
 
 def _with_backup(changes: AnswerChanges, situation: Situation) -> AnswerChanges:
@@ -374,7 +425,11 @@ CANDIDATES: Final[Mapping[str, Callable[[RequirementCondition, Situation], Itera
     **dict.fromkeys(("capacity", "raw"), _capacities),
     "ports": _port_speeds,
     "form": _chassis,
-    **dict.fromkeys(BACKUP_SUBJECTS, _requirements),
+    "switches": _switches,
+    **dict.fromkeys((*BACKUP_SUBJECTS, "tape device", "offsite copy"), _requirements),
     "subscription": _subscriptions,
+    "ups": _ups,
+    "licences": _licences,
+    **dict.fromkeys(SERVICE_ITEMS, _services),
 }
 """By subject, in the order in which conditions are met: later ones depend on the earlier choices."""

@@ -23,6 +23,7 @@ if TYPE_CHECKING:
     from wizard.model.sales.offer import Offer
     from wizard.model.values.text import Language
     from wizard.tender.bid_files import BidBundle
+    from wizard.tender.listed_vms import VmSheets
 
 
 @dataclass(frozen=True, slots=True)
@@ -37,6 +38,7 @@ class OpenedRequirementList:
     saved: Mapping[str, str]
     """The same from the mappings that were saved for these headings."""
     is_pasted: bool = False
+    vm_sheets: VmSheets | None = None
 
     @property
     def overrides(self) -> dict[str, str]:
@@ -91,7 +93,7 @@ class BidDraft:
         return with_answers_of(self.project, project).model_copy(update={"offer": terms}) == self.project
 
 
-_OF_ONE_BID = ("evidence", "scope", "hardware", "sheet", "statement")
+_OF_ONE_BID = ("evidence", "scope", "hardware", "sheet", "statement", "asks_item")
 """The fields of an answer that mean nothing in another tender."""
 
 
@@ -119,13 +121,15 @@ class TenderService:
         """
         from wizard.persistence.tender_history import is_pasted_list
         from wizard.tender.importer.read import open_requirements
+        from wizard.tender.listed_vms import find_vm_sheets
 
         chosen = chosen or {}
         tables, requirement_list = open_requirements(path)
         saved = _saved_columns(tables, chosen)
         if saved or chosen:
             tables, requirement_list = open_requirements(path, {**saved, **chosen})
-        return OpenedRequirementList(path, tables, requirement_list, chosen, saved, is_pasted_list(path))
+        vm_sheets = find_vm_sheets(path, requirement_list)
+        return OpenedRequirementList(path, tables, requirement_list, chosen, saved, is_pasted_list(path), vm_sheets)
 
     def open_text(self, text: str) -> OpenedRequirementList:
         """Open pasted text as a buyer's list.
@@ -180,12 +184,12 @@ class TenderService:
         InputFault
             If there is no design to offer.
         """
-        from wizard.documents.proofs.collect import collect_proofs
         from wizard.flow.offer.position_edits import change_terms
         from wizard.flow.offers import make_offer
         from wizard.flow.results.drill import offer_with_drill_results
         from wizard.tender.answers import propose_answers
         from wizard.tender.confirmation import design_digest
+        from wizard.tender.items import bid_facts
 
         bid = change_terms(project, mode="tender")
         usual = usual_particulars(project.customer.language, self._with_branding(order))
@@ -193,7 +197,7 @@ class TenderService:
         offer = offer_with_drill_results(make_offer(bid, assessment, on=on, usual=usual, size=self._size))
         internal = make_offer(bid, assessment, on=on, view="internal", usual=usual)
         proposed = propose_answers(requirement_list, offer)
-        return BidDraft(offer, proposed, collect_proofs(offer), project, design_digest(offer.design), internal)
+        return BidDraft(offer, proposed, bid_facts(offer), project, design_digest(offer.design), internal)
 
     def refresh_answers(self, project: Project, draft: BidDraft) -> tuple[Answer, ...]:
         """Return the answers after the bidder has edited one; the draft of another design proves nothing."""
