@@ -81,8 +81,8 @@ def _run_import(options: argparse.Namespace) -> int:
     return 0
 
 
-def import_with_defaults(path: Path, on: date, locale: Language) -> Project:
-    """Return the project that ``import`` would write, and print its totals and warnings on standard error."""
+def import_with_defaults(path: Path, on: date, locale: Language, project: Project | None = None) -> Project:
+    """Return the project that ``import`` would write, or ``project`` with these VMs. Print the totals and warnings."""
     from wizard.cli.report import audit_line, describe_inventory_totals
     from wizard.flow.inventory.importing import add_import, read_inventory, store_inventory
     from wizard.flow.inventory.planned_vms import MissingFigureFault
@@ -93,7 +93,8 @@ def import_with_defaults(path: Path, on: date, locale: Language) -> Project:
     hint = Text(
         "To answer questions or change the defaults, create a project with rackwright import FILE --out PROJECT"
     )
-    empty = Project(format="rackwright-project/1", customer=Customer(language=locale.code)).with_workload_date(on)
+    empty = project or Project(format="rackwright-project/1", customer=Customer(language=locale.code))
+    empty = empty.with_workload_date(on)
     try:
         inventory = read_inventory([path], locale)
         stored = store_inventory(inventory)

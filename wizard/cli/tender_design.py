@@ -24,9 +24,13 @@ from wizard.tender.answers import (
     describe_proposed_column,
     shown_figures,
 )
+from wizard.tender.citing import toggle_fact
 from wizard.tender.confirmation import needs_hardware
 from wizard.tender.fit_design import DesignFitter, apply_fix
+from wizard.tender.items import describe_item_question, own_item_key
+from wizard.tender.listed_vms import VmSheets, ask_for_vms
 from wizard.tender.marks import choose_mark_class, mark_questions, normalise_mark, open_mark_questions
+from wizard.tender.parsing.items import requested_items
 from wizard.tender.parsing.rows import parse_requirement_row
 from wizard.tender.sections import (
     MACHINE_LABELS,
@@ -36,7 +40,7 @@ from wizard.tender.sections import (
     describe_section,
     find_sections,
 )
-from wizard.tender.service import TenderService, usual_particulars, with_answers_of
+from wizard.tender.service import BidDraft, TenderService, usual_particulars, with_answers_of
 
 _ALL: Final = "all"
 _PLAIN_HEADING: Final = re.compile(r"\w[\w .,:'()/&+-]{0,59}")
@@ -44,22 +48,31 @@ _PLAIN_HEADING: Final = re.compile(r"\w[\w .,:'()/&+-]{0,59}")
 
 
 def prepare_project(
-    project: Project, requirement_list: RequirementList, sizer: Sizer, options: argparse.Namespace, locale: Language
+    project: Project,
+    requirement_list: RequirementList,
+    vm_sheets: VmSheets | None,
+    sizer: Sizer,
+    options: argparse.Namespace,
+    locale: Language,
 ) -> Project:
     """Return the project to bid with. The bidder's decisions are saved in its file, but not the fitted pins."""
-    is_saved = bool(options.scope or options.confirm or options.section or options.marks or options.copy_figure)
+    is_saved = any((options.scope, options.confirm, options.section, options.marks, options.copy_figure, options.item))
     version = file_version(options.project)
     if is_saved and options.project.suffix.casefold() == ".pdf":
         raise InputFault(
             Text(
-                "--class, --confirm, --copy-figure, --scope and --section write to the project file: "
+                "--class, --confirm, --copy-figure, --item, --scope and --section write to the project file: "
                 "open the PDF in the wizard and save its project first"
             )
         )
     confirmed = _rows_to_confirm(project, requirement_list, options.confirm)
     decided = _with_scopes(_with_machines(project, requirement_list, options.section), requirement_list, options.scope)
     decided = _with_marks(decided, requirement_list, options.marks)
-    bid = _fit_and_report(decided, requirement_list, sizer, options, locale)
+    lacks_vms = vm_sheets is not None and not project.workload.groups
+    if vm_sheets is not None and lacks_vms:
+        decided = _with_listed_vms(decided, vm_sheets, options, locale)
+    decided = _with_item_choices(decided, requirement_list, sizer, options)
+    bid = _fit_and_report(decided, requirement_list, sizer, options, locale, proposes=options.fit or not lacks_vms)
     if confirmed or options.copy_figure:
         service = TenderService(sizer.size)
         draft = service.draft_answers(
@@ -70,6 +83,43 @@ def prepare_project(
     if is_saved and (answered := with_answers_of(bid, project)) != project:
         write_project(answered, options.project, version)
     return bid
+
+
+def _with_listed_vms(project: Project, sheets: VmSheets, options: argparse.Namespace, locale: Language) -> Project:
+    """Return the project with the VMs of the buyer's workbook if ``--fit`` is given, and say what was done."""
+    from wizard.cli.inventory import import_with_defaults
+
+    text = Text("{sheet} Add --fit to import them.")
+    if options.fit:
+        text = Text("{sheet} They are imported for this bid.")
+    print(f"{options.project}: {text.filled(sheet=sheets.describe()).render(locale)}", file=sys.stderr)
+    return import_with_defaults(options.requirements, options.on, locale, project) if options.fit else project
+
+
+def _with_item_choices(
+    project: Project, requirement_list: RequirementList, sizer: Sizer, options: argparse.Namespace
+) -> Project:
+    for name, choice in options.item:
+        rows = _rows_named(requirement_list, name, lambda row: bool(requested_items(row)))
+        if not rows:
+            raise InputFault(Text("--item: requirement {name} names no item that Rackwright checks", name=name))
+        for row in rows:
+            if choice in ("yes", "no"):
+                project = change_bidder_answer(project, row, asks_item=choice == "yes")
+            else:
+                draft = TenderService(sizer.size).draft_answers(project, requirement_list, options.on)
+                project = _with_own_item(project, row, draft, choice)
+    return project
+
+
+def _with_own_item(project: Project, row: Requirement, draft: BidDraft, position: str) -> Project:
+    positions = {own_item_key(line): line.position for line in draft.offer.lines}
+    facts = {positions[fact.key]: fact for fact in draft.proofs if fact.is_own_item}
+    if position not in facts:
+        known = ", ".join(("yes", "no", *facts))
+        raise InputFault(Text("--item {name}: choose from {known}", name=row.name, known=known))
+    answer = next(answer for answer in draft.answers(project) if answer.requirement.position == row.position)
+    return project if facts[position] in answer.proofs else toggle_fact(project, answer, facts[position])
 
 
 def _rows_named(
@@ -200,7 +250,13 @@ def _with_scopes(project: Project, requirement_list: RequirementList, scopes: li
 
 
 def _fit_and_report(
-    project: Project, requirement_list: RequirementList, sizer: Sizer, options: argparse.Namespace, locale: Language
+    project: Project,
+    requirement_list: RequirementList,
+    sizer: Sizer,
+    options: argparse.Namespace,
+    locale: Language,
+    *,
+    proposes: bool,
 ) -> Project:
     """Return the project with the proposal if it was asked for, and print what was changed or is not met."""
     parts = sizer.catalogue.parts
@@ -229,7 +285,17 @@ def _fit_and_report(
         for section in advice.sections
         if section.is_open
     )
-    if not options.fit and advice.proposal is not None:
+    lines += (
+        Text(
+            "{question} Answer with --item {name}=yes or --item {name}=no.",
+            question=describe_item_question(answer.requirement.name, answer.doubted),
+            name=answer.requirement.name,
+        )
+        for answer in advice.doubts
+    )
+    if advice.row_with_vms is not None and proposes:
+        lines.append(ask_for_vms(advice.row_with_vms))
+    if not options.fit and advice.proposal is not None and proposes:
         lines.append(
             Text("Proposed from the list (add --fit to apply): {fix}", fix=describe_fix(advice.proposal, parts))
         )

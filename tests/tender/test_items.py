@@ -1,0 +1,184 @@
+"""A bid contains the VMs and the items that its tender asks for."""
+
+from decimal import Decimal
+
+import pytest
+
+from tests.support.days import DAY
+from tests.support.deals import deal_of
+from tests.support.importers.books import write_workbook
+from tests.support.tender.fitting import EMPTY, offer_of, write_list
+from wizard.cli import main
+from wizard.flow.sizing import bundled_sizer
+from wizard.model.inputs.answers import with_answer, with_answers
+from wizard.model.values.text import ENGLISH
+from wizard.persistence.projects import read_project, write_project
+from wizard.tender.advice_text import describe_fix
+from wizard.tender.answers import answer_requirements, change_bidder_answer, check_answers
+from wizard.tender.citing import toggle_fact
+from wizard.tender.fit_design import DesignFitter, apply_fix
+from wizard.tender.importer.read import read_requirements
+from wizard.tender.items import bid_facts
+from wizard.tender.row_states import row_state
+from wizard.tender.tasks import answer_tasks
+
+pytestmark = pytest.mark.slow
+
+SWITCHES = "Two top-of-rack switches must be supplied."
+UPS = "Eine USV mit mindestens 25 Minuten Überbrückungszeit ist zu liefern."
+VM_ROWS = [("VM name", "vCPU", "RAM (GB)", "Disk (GB)"), *((f"APP{n}", 4, 32, 200) for n in range(12))]
+
+
+@pytest.fixture(scope="module")
+def project():
+    project = deal_of(8).project
+    return with_answer(project, "workload.groups.0.software", ("windows-server",))
+
+
+def listed(folder, *texts):
+    return read_requirements(write_list(folder, *texts))
+
+
+def answers_of(rows, project):
+    return answer_requirements(rows, offer_of(project), project)
+
+
+def advice_of(rows, project):
+    return DesignFitter(project, bundled_sizer(), DAY).advise(rows, states_standard=True)
+
+
+def with_yes(project, rows, **fields):
+    return change_bidder_answer(project, rows.requirements[0], status="fulfilled", **fields)
+
+
+@pytest.mark.parametrize(
+    ("text", "change", "included"),
+    [
+        (SWITCHES, "new switches", "2 × "),
+        (UPS, "UPS, a UPS runtime of at least 25 minutes", "for an estimated"),
+        ("A second copy of the backups must be held off site.", "off-site backup copy", "included"),
+        ("A tape library must be supplied.", "tape backups, a tape library", "LTO"),
+        ("Installation und Inbetriebnahme vor Ort", "Installation and commissioning", "days"),
+        ("The supplier must migrate all existing virtual machines.", "VM migration", "days"),
+        ("Schulung von 3 Administratoren (4 Tage)", "Administrator training (4 days)", "4 days"),
+        ("Windows Server licences must be included.", "Microsoft licences", "Windows Server"),
+    ],
+)
+def test_a_yes_without_its_item_blocks_until_the_fix_adds_it(tmp_path, project, text, change, included):
+    rows = listed(tmp_path, text)
+    project = with_yes(project, rows)
+    (answer,) = answers_of(rows, project)
+    assert row_state(answer) == "missed"
+    assert "not included" in str(next(check_answers((answer,))))
+    (missed,) = advice_of(rows, project).missed.values()
+    assert str(describe_fix(missed.fix, bundled_sizer().catalogue.parts)).startswith(change)
+    fixed = apply_fix(project, missed.fix, rows)
+    (answer,) = answers_of(rows, fixed)
+    assert not answer.is_contradicted
+    assert included in str(answer.hint or answer.comment)
+    assert offer_of(fixed).total_net == missed.fix.total_net > offer_of(project).total_net
+
+
+def test_an_item_in_the_bid_proves_no_row(tmp_path, project):
+    rows = listed(tmp_path, "Two switches with deep buffers must be supplied.", "4 switches must be supplied.")
+    answers = answers_of(rows, with_answer(project, "preferences.new_switches", True))
+    assert list(map(row_state, answers)) == ["open", "missed"]
+
+
+def test_another_edition_meets_no_row(tmp_path, project):
+    rows = listed(tmp_path, "Windows Server Datacenter licences must be included.", "100 Windows Server CALs")
+    answers = answers_of(rows, with_answers(project, {"licences.in_offer": True, "licences.windows": "per-vm"}))
+    assert list(map(row_state, answers)) == ["missed", "missed"]
+
+
+def test_an_optional_item_is_not_in_the_bid(tmp_path, project):
+    rows = listed(tmp_path, "Two days of administrator training.")
+    training = {"id": "a", "text": "Training on site", "unit": "day", "quantity": 2, "unit_net": 900}
+    for kind, state in (("normal", "open"), ("optional", "missed")):
+        (answer,) = answers_of(rows, with_answer(project, "offer.positions", [training | {"kind": kind}]))
+        assert row_state(answer) == state
+
+
+def test_an_own_item_meets_a_row_while_the_bid_has_it(tmp_path, project):
+    rows = listed(tmp_path, UPS)
+    own = {"id": "a", "text": "Example UPS 5000", "group": "other", "unit_net": Decimal(3000)}
+    project = with_yes(with_answer(project, "offer.positions", [own]), rows)
+    (answer,) = answers_of(rows, project)
+    assert answer.is_contradicted
+    project = toggle_fact(project, answer, next(fact for fact in bid_facts(offer_of(project)) if fact.is_own_item))
+    (answer,) = answers_of(rows, project)
+    assert not answer.is_contradicted
+    assert "Example UPS 5000" in answer.comment.render(ENGLISH)
+    assert advice_of(rows, project).proposal is None
+    assert answers_of(rows, with_answer(project, "offer.positions", []))[0].is_contradicted
+
+
+def test_a_doubt_is_asked_and_buys_nothing(tmp_path, project):
+    rows = listed(tmp_path, "The UPS must be rack-mounted.")
+    advice = advice_of(rows, project)
+    assert (advice.proposal, len(advice.doubts)) == (None, 1)
+    (task,) = answer_tasks(answers_of(rows, with_yes(project, rows)))
+    assert str(task.text) == "Does requirement 1 ask you to supply this? UPS: not included."
+    assert answers_of(rows, with_yes(project, rows, asks_item=True))[0].is_contradicted
+    assert not list(answer_tasks(answers_of(rows, with_yes(project, rows, asks_item=False))))
+
+
+@pytest.mark.parametrize(
+    ("text", "figure"), [("Each node must have at least 1024 GB of memory.", " GiB”."), (UPS, "UPS: not included”.")]
+)
+def test_no_comment_hides_a_figure(tmp_path, project, text, figure):
+    rows = listed(tmp_path, text)
+    (answer,) = answers_of(rows, with_yes(project, rows, comment="ok"))
+    comment = answer.comment.render(ENGLISH)
+    assert comment.startswith("ok. The bid has “")
+    assert comment.endswith(figure)
+
+
+@pytest.mark.parametrize("nodes", [3, 4])
+def test_proposed_switches_and_ups_survive_another_standard_and_budget(tmp_path, nodes):
+    rows = listed(tmp_path, f"At least {nodes} nodes", "At least 256 GB of memory per node", SWITCHES, UPS)
+    project = apply_fix(EMPTY, advice_of(rows, EMPTY).proposal, rows)
+    for changes in ({}, {"preferences.standard": "economy"}, {"budget.net": 30_000}):
+        assert not any(answer.lacking for answer in answers_of(rows, with_answers(project, changes)))
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "The subscription must run for 5 years.",
+        "Software subscription and support for 5 years.",
+        "Subskription und Support für 60 Monate",
+        "A five-year subscription must be included.",
+        "Die Laufzeit der Subskription beträgt fünf Jahre.",
+        "5-year software support",
+    ],
+)
+def test_a_required_term_is_proposed_in_any_wording(tmp_path, project, text):
+    advice = advice_of(listed(tmp_path, text), project)
+    (missed,) = advice.missed.values()
+    assert missed.fix.scenario.changes == advice.proposal.scenario.changes == {"budget.subscription_years": 5}
+
+
+def test_nothing_is_proposed_for_vms_in_another_file(tmp_path):
+    texts = ("The cluster must run all VMs listed in Appendix B.", "The cluster must have at least 3 nodes.", SWITCHES)
+    advice = advice_of(listed(tmp_path, *texts), EMPTY)
+    assert (advice.proposal, advice.row_with_vms.name) == (None, "1")
+    assert advice_of(listed(tmp_path, *texts, "At least 512 GB of memory per node"), EMPTY).proposal is not None
+
+
+def test_the_command_imports_the_vm_sheet_and_stores_only_the_decisions(tmp_path, capsys):
+    requirements = [("No.", "Requirement", "Type", "Answer"), (1, "At least 3 nodes", "M"), (2, SWITCHES, "M")]
+    write_workbook(tmp_path / "list.xlsx", {"Requirements": requirements, "Annex B": VM_ROWS})
+    write_project(EMPTY, path := tmp_path / "bid.rackwright")
+    command = ["tender", str(path), "--requirements", str(tmp_path / "list.xlsx"), "--out", str(tmp_path / "out")]
+    main([*command, "--on", DAY.isoformat()])
+    errors = capsys.readouterr().err
+    assert "The sheet “Annex B” lists 12 VMs, but the project has none. Add --fit" in errors
+    assert "Proposed from the list" not in errors
+    main([*command, "--on", DAY.isoformat(), "--fit", "--draft", "--item", "2=no"])
+    errors = capsys.readouterr().err
+    assert "They are imported for this bid." in errors
+    assert "switches" not in errors
+    assert "Annex B" not in (tmp_path / "out" / "checklist.txt").read_text(encoding="utf-8")
+    stored = read_project(path)
+    assert (stored.workload.groups, stored.tender[0].asks_item) == ((), False)
