@@ -197,3 +197,32 @@ def test_a_long_confirmation_shows_every_line(qtbot: QtBot) -> None:
     QTimer.singleShot(0, lambda: QTest.keyClick(parent.findChild(QDialog), Qt.Key.Key_Return))
     assert not Dialogs().confirm(parent, "Are these answers true?", lines, "Confirm")
     assert parent.findChild(QPlainTextEdit).toPlainText().split() == lines
+
+
+def test_the_workbooks_vms_are_imported_before_anything_is_proposed(open_tool, tmp_path: Path) -> None:
+    write_list(tmp_path, "At least 3 nodes")
+    tool = current_tool(person := open_tool(EMPTY))
+    rows = [("Ref", "Requirement", "Priority", "Compliant"), ("A", "Platform"), ("A1", "At least 3 nodes", "M")]
+    vms = [("VM name", "vCPU", "RAM (GB)", "Disk (GB)"), *((f"APP{n}", 4, 16, 200) for n in range(5))]
+    tool.handle_files([write_workbook(tmp_path / "list.xlsx", {"List": rows, "Annex": vms})])
+    wait_until_idle(person)
+    assert not tool.columns.isVisible()
+    assert tool.answers.strip.label.text() == "The sheet “Annex” lists 5 VMs, but the project has none."
+    person.click(person.found(QPushButton, "import-vms"))
+    person.wait()
+    assert person.window.view.step == "workload"
+    assert sum(group.count for group in person.session.project.workload.groups) == 5
+    person.press("Ctrl+Shift+T")
+    wait_until_idle(person)
+    assert cell_text(current_tool(person), 0, "status") == "Proven"
+
+
+def test_a_row_asks_whether_it_means_an_item(open_tool, tmp_path: Path) -> None:
+    write_list(tmp_path, "The UPS must be rack-mounted.", klass="B")
+    tool = current_tool(person := open_tool(PROJECT))
+    select_row(tool, 0)
+    click_button(person, "item-asked")
+    assert (cell_text(tool, 0, "status"), cell_text(tool, 0, "offered")) == ("Not met", "UPS: not included")
+    click_button(person, "apply-fix")
+    assert person.session.project.preferences.ups
+    assert cell_text(tool, 0, "status") == "Still open"

@@ -181,6 +181,8 @@ class BidChecklist(ScrollPage):
             reasons.append(localise(NO_BACKUP_SERVER))
         text = ". ".join((*reasons, fix.text))
         action = self._open("backup" if any(fact.subject == "kept" for fact in short_facts(answer)) else "design")
+        if answer.lacking:
+            action = self._open("prices")
         for fact in short_facts(answer):
             if fact.key in _TERM_PATHS:
                 action = Action(tr("Go to the field"), "enter-term", self.fields[_TERM_PATHS[fact.key]].setFocus)

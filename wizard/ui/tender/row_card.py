@@ -28,6 +28,8 @@ from wizard.tender.citing import (
     with_words,
 )
 from wizard.tender.figure_links import describe_link
+from wizard.tender.items import describe_item_question
+from wizard.tender.parsing.items import requested_items
 from wizard.tender.row_states import row_state
 from wizard.tender.suggestions import Suggestion
 from wizard.ui.state.session import Session
@@ -41,6 +43,7 @@ from wizard.ui.widgets.base import Card, create_button, create_label, not_none, 
 
 HINT_KEYS: Final = ("1", "2", "3")
 _MAX_QUOTE_LENGTH: Final = 300
+_MAX_ENTRY_LENGTH: Final = 80
 
 
 class RowCard(Card):
@@ -203,6 +206,12 @@ class RowCard(Card):
         if state == "missed":
             lead = tr("Not met despite your yes") if answer.is_contradicted else tr("Not met")
             return self._advisor.fix_for(answer)._replace(lead=lead)
+        if answer.doubted:
+            actions = (
+                Action(tr("It does"), "item-asked", partial(self._choose_item, asks_item=True)),
+                Action(tr("It does not"), "item-not-asked", partial(self._choose_item, asks_item=False)),
+            )
+            return Prompt(localise(describe_item_question(answer.requirement.number, answer.doubted)), actions)
         return None
 
     def _scope_actions(self) -> Sequence[Action]:
@@ -224,10 +233,29 @@ class RowCard(Card):
                 entry = self.menu.addAction(action.text, action.apply)
                 entry.setCheckable(True)
                 entry.setChecked(action.name == f"scope-{stored.scope}")
+        if requested_items(answer.requirement) and not has_fixed_facts(answer):
+            self._add_item_actions(answer)
         if answer.link is not None:
             self.menu.addAction(tr("Remove link"), self._remove_link)
         self.menu.addAction(tr("Enter your own value and evidence"), self._show_own_fields)
         self.menu.addAction(tr("Reset this row"), self._reset).setEnabled(stored is not None)
+
+    def _add_item_actions(self, answer: Answer) -> None:
+        own_items = [fact for fact in self._bid.proofs if fact.is_own_item]
+        menu = self.menu.addMenu(tr("My own item meets this row"))
+        menu.setEnabled(bool(own_items))
+        for fact in own_items:
+            text = truncate_line(describe_fact(fact), _MAX_ENTRY_LENGTH).replace("&", "&&")
+            entry = menu.addAction(text, partial(self.toggle, fact))
+            entry.setCheckable(True)
+            entry.setChecked(fact in answer.proofs)
+        if answer.lacking:
+            self.menu.addAction(
+                tr("This row does not ask me to supply it"), partial(self._choose_item, asks_item=False)
+            )
+
+    def _choose_item(self, *, asks_item: bool) -> None:
+        self._change(partial(change_bidder_answer, asks_item=asks_item), not_none(self._answer).requirement)
 
     def _show_own_fields(self) -> None:
         self.fields["value"].setVisible(not_none(self._answer).link is None)
