@@ -177,3 +177,10 @@ def test_a_missing_model_is_explained_by_what_narrows_the_choice(gpu, processors
     pins = SimpleNamespace(vendor="HPE", cpu_vendor=processors)
     answers = SimpleNamespace(groups=[SimpleNamespace(gpu=gpu)], pins=pins)
     assert str(describe_missing_model(answers)) == f"The catalogue has no HPE {ending}"
+
+
+@pytest.mark.slow
+def test_the_witness_is_no_server_of_the_manufacturer():
+    deal = deal_of(20, preferences__vendor="Dell", preferences__nodes_per_site=4)
+    texts = [str(finding.text) for finding in deal.design.findings]
+    assert "The witness server only provides a vote. It is a small generic machine, not one from Dell." in texts
