@@ -22,6 +22,7 @@ ASKED = {
         "Eine USV mit mindestens 15 Minuten Überbrückungszeit ist zu liefern.",
         "Eine unterbrechungsfreie Stromversorgung muss enthalten sein.",
         "Online-USV, 19 Zoll",
+        "The Council will provide rack space and power, and the Supplier shall provide the UPS.",
     ),
     "offsite copy": (
         "A second copy of the backups must be held off site.",
@@ -35,11 +36,13 @@ ASKED = {
         "The solution must include an LTO-9 tape drive.",
         "Ein LTO-9-Bandlaufwerk ist anzubieten.",
         "Bandbibliothek mit 24 Slots",
+        "Tenderers must quote for an LTO-9 autoloader with 20 cartridges.",
     ),
     "installation": (
         "Installation und Inbetriebnahme vor Ort",
         "The supplier must install and configure all servers.",
         "Delivery and installation",
+        "Aufbau, Verkabelung und betriebsbereite Übergabe der Systeme erfolgen durch den AN.",
         "On-site installation must be included in the price.",
         "Der Auftragnehmer hat die Server zu installieren.",
         "Die Systeme sind vor Ort in Betrieb zu nehmen.",
@@ -51,6 +54,8 @@ ASKED = {
         "Die bestehenden virtuellen Maschinen sind zu migrieren.",
         "Der Auftragnehmer übernimmt die Migration aller VMs.",
         "Migration der vorhandenen VMs",
+        "The Supplier is responsible for moving all existing virtual machines from VMware to the new platform.",
+        "Der Auftragnehmer überführt die bestehenden VMs aus der VMware-Umgebung auf die neue Plattform.",
     ),
     "training": (
         "Two days of administrator training.",
@@ -103,6 +108,10 @@ MENTIONED = (
     "Training material must be in English.",
     "The GPUs are used for model training.",
     "Training is not required.",
+    "The Supplier's engineers must have completed vendor training within the last two years.",
+    "Microsoft licences are procured under the Council's Enterprise Agreement and must not be quoted.",
+    "UPS and generator power will be made available by the Council in both server rooms.",
+    "Der Aufbau des Clusters muss redundant sein.",
     "Schulungsunterlagen in deutscher Sprache",
     "Windows Server licences are provided by the customer.",
     "The platform must support Windows Server 2025 guests.",
@@ -164,6 +173,8 @@ def test_each_item_of_a_row_is_read_by_itself(text, items):
         ("Eine USV mit mindestens 15 Minuten Überbrückungszeit ist zu liefern.", 900),
         ("Schulung von 3 Administratoren (2 Tage)", 2),
         ("Training must be provided within 30 days.", None),
+        ("Training must be provided 10 days before the handover.", None),
+        ("The Supplier shall deliver three days of administrator training for up to six staff.", 3),
     ],
 )
 def test_the_amount_of_an_item_is_read(text, number):

@@ -22,6 +22,7 @@ SERVICE_ITEMS: Final[tuple[BidItem, ...]] = ("installation", "migration", "train
 _MAX_TEXT_LENGTH: Final = 2000
 _MAX_LEADING_WORDS: Final = 7
 
+_OLD_VMS: Final = r"(existing|current|bestehende\w*|vorhandene\w*) (\w+ )?(vms|virtu|workloads)"
 _NAMES: Final[Mapping[BidItem, str]] = {
     # “top-of-rack switches” or “netzwerkswitch”, but neither “virtual switch” nor “switch over”
     "switches": r"(?<!virtual )(?<!virtuelle )(?<!virtuellen )(?<!distributed )(?<!kvm[- ])(?<!to )(?<!must )"
@@ -39,9 +40,13 @@ _NAMES: Final[Mapping[BidItem, str]] = {
     # “installation”, “must install” or “in betrieb zu nehmen”
     "installation": r"\b(grund|erst)?installation\b|\bcommission(ing|ed)?\b|inbetriebnahme\b|\binstalls?\b|"
     r"(?<=be )installed\b|installieren\b|\binstalliert(?= (werden|die|alle|das|den|und)\b)|"
-    r"in betrieb (zu nehmen|genommen)",
+    r"in betrieb (zu nehmen|genommen)|betriebs(bereit|fertig)e?\w* (übergabe|aufbau|zu übergeben|übergeben)|"
+    r"\baufbau(?=,| und | der (systeme|server|hardware))|rack[- ]and[- ]stack",
     # “migrate” or “umzug”
-    "migration": r"\b(daten)?migration\b|\bmigrat(es?|ed|ing)\b|\bmigrier(en|t)\b|\bumzug\b",
+    "migration": r"\b(daten)?migration\b|\bmigrat(es?|ed|ing)\b|\bmigrier(en|t)\b|\bumzug\b|"
+    # “moving all existing virtual machines” or “überführt die bestehenden vms”
+    rf"\b(mov(e|es|ing)|transfer(s|ring)?|überführ\w+|übernahme)(?= (\w+ ){{0,2}}{_OLD_VMS})|"
+    r"(?<=zu )überführen\b",
     # “administrator training” or “einweisung”
     "training": r"(?<!ai )(?<!model )\btraining\b|\btrains?\b|(?<=be )trained\b|schulung(en|stage?n?)?\b|"
     r"einweisung\b|zu schulen\b|\bschult\b|geschult werden|einzuweisen",
@@ -51,6 +56,7 @@ _NAMES: Final[Mapping[BidItem, str]] = {
 _PATTERNS: Final = {item: re.compile(words) for item, words in _NAMES.items()}
 _CONTEXTS: Final[Mapping[BidItem, re.Pattern[str]]] = {
     "offsite copy": re.compile(r"backup|back-up|backed up|sicherung|gesichert"),
+    "migration": re.compile(r"migr|umzug|\bvms\b|virtu|workload"),
     "licences": re.compile(r"windows|microsoft|sql[- ]server"),
 }
 """What the same clause must also name."""
@@ -63,6 +69,11 @@ _OTHER_MEANINGS: Final[Mapping[BidItem, re.Pattern[str]]] = {
     # “installation of updates” or “no agent is installed”
     "installation": re.compile(r"updates?\b|patch|agent|unattended|automati|\biso\b|driver|treiber|guest|gast"),
 }
+_QUALIFICATION: Final = re.compile(
+    r"\b(completed|attended|undergone|certified|experience|references?|absolviert|teilgenommen|zertifiziert\w*|"
+    r"erfahrung\w*|referenz\w*|nachweis\w*|nachzuweisen)\b"
+)
+"""Says what the bidder's staff have done before, as in “must have completed vendor training”."""
 _FEATURE_AFTER: Final = re.compile(
     r"[- ](support|monitoring|integration|compatibility|management|ports?|tools?|wizards?|guides?|manuals?|materials?|"
     r"documentation|plans?|concept|failures?|costs?|unterstützung|überwachung|anbindung|kompatibilität|werkzeuge?|"
@@ -75,11 +86,13 @@ _BUYER: Final = (
     r"auftraggeber(in|s)?|ag|kunden?|stadt|gemeinde|hochschule|vergabestelle)\b"
 )
 _SUPPLIER: Final = (
-    r"(supplier|bidder|contractor|tenderer|vendor|provider|auftragnehmer(in)?|bieter(in)?|anbieter|lieferant)\b"
+    r"(supplier|bidder|contractor|tenderer|vendor|provider|auftragnehmer(in)?|bieter(in)?|anbieter|lieferant)s?\b"
 )
+_SUPPLIERS_TASK: Final = re.compile(rf"^(the |der |die )?{_SUPPLIER}|(by the|durch den|vom) ({_SUPPLIER}|an\b)")
+"""Such as “the supplier must …” or “… erfolgt durch den an”."""
 _NOT_ASKED: Final = re.compile(
     # “provided by the customer” or “the college will supply”
-    r"(provided|supplied|performed|carried out|done|purchased|procured|installed|migrated) (\w+ )?"
+    r"(provided|supplied|performed|carried out|done|purchased|procured|installed|migrated|made available) (\w+ )?"
     rf"by (us\b|(the )?{_BUYER})|"
     rf"\b({_BUYER}|we) (will |already |itself )*(provide|suppl(y|ies)|has|have|owns?|perform|migrate|install|"
     r"carr(y|ies) out|stellt|liefert|besitzt|verfügt|übernimmt|führt|migriert|installiert|beschafft)s?\b|"
@@ -88,9 +101,11 @@ _NOT_ASKED: Final = re.compile(
     r"(gestellt|geliefert|beschafft|durchgeführt|migriert|installiert)|"
     rf"erfolg(t|en) (durch|seitens) \w+ {_BUYER}|(stellt|übernimmt|liefert) (der|die) {_BUYER}|"
     r"beigestellt|beistellung\w*|bauseit\w+|(kunden|auftraggeber)seitig\w*|(ist|sind) (bereits )?vorhanden|"
+    r"(procured|purchased|covered) (under|separately)|(separat|gesondert) beschafft|"
     r"already (in place|exists?|available|owned)|"
     # “not part of this tender” or “nicht zu liefern”
-    r"\bnot (be |to be )?(required|needed|part of|in scope|supplied|included|offered)|out of scope|^no\b|^keine?\b|"
+    r"\bnot (be |to be )?(required|needed|part of|in scope|supplied|included|offered|quoted|priced)|"
+    r"out of scope|^no\b|^keine?\b|"
     r"\bnicht (erforderlich|bestandteil|teil|gegenstand|zu liefern|anzubieten|benötigt|gefordert)|"
     r"\b(without|ohne)( an?| eine?n?)? (switch|ups|usv|tape)"
 )
@@ -117,8 +132,9 @@ _LEAD_IN: Final = re.compile(
     # “the supplier must also provide”, “der auftragnehmer liefert”, “es sind” or “two days of”
     rf"^(the |der |die |das )?({_SUPPLIER}|solution|bid|offer|price|tender|delivery|angebot|lösung|preis|lieferumfang) "
     r"((must|shall|will|should|is to|also|muss|soll|hat|auch) )*"
-    r"((supply|supplies|provides?|delivers?|includes?|offers?|performs?|carry out|liefert|enthält|umfasst|übernimmt|"
-    r"führt) )?|^(es (sind|ist|werden|wird|muss|müssen)|im (lieferumfang|angebot) (sind|ist|muss|müssen)|"
+    r"((supply|supplies|provides?|delivers?|includes?|offers?|quote for|quote|performs?|carry out|"
+    r"liefert|enthält|umfasst|übernimmt|führt) )?|"
+    r"^(es (sind|ist|werden|wird|muss|müssen)|im (lieferumfang|angebot) (sind|ist|muss|müssen)|"
     r"(zu liefern|anzubieten) (ist|sind)|supply|provide|include|deliver) (of )?|"
     r"\b((delivery|supply|provision|days?|hours?|pair|set) of|lieferung von|top[- ]of[- ]rack|on[- ]site|vor[- ]ort)\b"
 )
@@ -129,12 +145,15 @@ _LINKING_WORD: Final = re.compile(
 _CONJUNCTION: Final = re.compile(r".*(,|\b(and|und|sowie|including|plus|incl|inkl|inklusive|einschließlich)\b\.?)")
 _CLAUSE_END: Final = re.compile(
     r"(?<!\bmind)(?<!\bmin)(?<!\bmax)(?<!\binkl)(?<!\bincl)(?<!\bbzw)(?<!\bca)(?<!\bggf)(?<!\b\w)[.!?] |[;\n]|"
-    rf",? (?:but|aber|whereas) |,? (?:and|und) (?=(?:the|der|die) {_BUYER})"
+    rf",? (?:but|aber|whereas) |,? (?:and|und) (?=(?:the|der|die) (?:{_BUYER}|{_SUPPLIER}))"
 )
 _NUMBER: Final = rf"(?<![\w.,-])(\d{{1,2}}|{'|'.join(NUMBER_WORDS)})"
 _SWITCH_COUNT: Final = re.compile(rf"{_NUMBER}(?: ?[x×])? (?!g|port|he\b|u\b)(?:\S+ ){{0,4}}?\S*switch")
-_DAYS: Final = re.compile(rf"{_NUMBER}[- ]?(?:days?\b|(?:schulungs)?tag(?:e|en)?\b|tägig)")
-_DEADLINE: Final = re.compile(r"within|innerhalb|binnen|before|after|spätestens|\bnach\b|up to|bis zu|max")
+_DAYS: Final = re.compile(
+    rf"{_NUMBER}[- ]?(?:days?\b|(?:schulungs)?tag(?:e|en)?\b|tägig)(?! (?:before|after|vor|nach)(?! ort))"
+)
+_DEADLINE: Final = re.compile(r"\b(within|innerhalb|binnen|spätestens|nach|after|up to|bis zu|max\S*) (\w+ )?$")
+"""Before a number of days, it says when the training takes place, or how long it may last."""
 _PORT_SPEED: Final = re.compile(r"(?<![\d.,])(\d{1,3})[- ]?(?:gbe|gbit|gbps|gb/s|g\b|gigabit)")
 _LICENCE_KINDS: Final = {
     "windows": r"windows[- ]server",
@@ -193,6 +212,8 @@ def _read_item(item: BidItem, clause: str, match: re.Match[str], *, follows_requ
     before = clause[: match.start()]
     if _FEATURE_AFTER.match(clause, match.end()):
         return "mentioned"
+    if item in SERVICE_ITEMS and _QUALIFICATION.search(clause):
+        return "doubtful" if _DEMAND.search(clause) or _is_lead_in(before) else "mentioned"
     if _NOT_ASKED.search(clause):
         return "doubtful" if _DEMAND.search(_NOT_ASKED.sub("", clause)) else "mentioned"
     is_existing = _EXISTING.search(" ".join(before.split()[-4:])) is not None
@@ -217,8 +238,11 @@ def _read_elsewhere(item: BidItem, clause: str, before: str) -> _Reading:
     if item == "offsite copy":
         return "asked"
     if item in SERVICE_ITEMS:
-        is_supplier_task = re.match(rf"(the |der |die )?{_SUPPLIER}", clause) is not None
-        is_circumstance = _LINKING_WORD.search(" ".join(before.split()[-2:]).removesuffix("zu")) is not None
+        is_supplier_task = _SUPPLIERS_TASK.search(clause) is not None
+        last_words = " ".join(before.split()[-2:])
+        is_circumstance = (
+            _LINKING_WORD.search(last_words.removesuffix("zu").removesuffix("responsible for")) is not None
+        )
         if re.search("commissioned|in betrieb", clause) and item == "installation":
             return "asked"
         if is_circumstance or _EXISTING.search(" ".join(before.split()[-1:])):
@@ -254,8 +278,9 @@ def _condition(item: BidItem, clause: str, *, is_certain: bool) -> RequirementCo
         amount = _count(_SWITCH_COUNT.search(clause))
         if speeds := [int(number) for number in _PORT_SPEED.findall(clause)]:
             speed = min(speeds)  # The faster ports may be uplinks.
-    elif item == "training" and not _DEADLINE.search(clause):
-        amount = _count(_DAYS.search(clause))
+    elif item == "training":
+        durations = (days for days in _DAYS.finditer(clause) if not _DEADLINE.search(clause[: days.start()]))
+        amount = _count(next(durations, None))
     elif item == "ups":
         times = [amount for amount, _ in stated_minimums(clause) if amount.unit == "seconds"]
         amount = min(times, key=lambda time: time.number, default=None)
