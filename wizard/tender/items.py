@@ -8,10 +8,11 @@ from fractions import Fraction
 from typing import Final
 
 from wizard.documents.proofs.collect import collect_proofs
+from wizard.documents.proofs.delivery import shortest_ups_runtime
 from wizard.flow.offer.services import service_key_of
 from wizard.model.inputs.offer_terms import KEPT_HEADING, LICENCE_HEADING, ROUNDING_ID
 from wizard.model.inputs.tender import OWN_ITEM_SUBJECT, Amount, Proof, Requirement
-from wizard.model.labels.names import join_texts, join_with_and
+from wizard.model.labels.names import abbreviate_names, join_texts, join_with_and
 from wizard.model.parts.catalogue import Switch, TapeDrive
 from wizard.model.parts.ups import UPS_HEADING
 from wizard.model.sales.offer import Offer, OfferLine
@@ -52,6 +53,16 @@ def _fact(item: str, value: Text, amount: Amount | None = None, kinds: Iterable[
     return Proof(item, "", ITEM_LABELS[item], value, amount, kinds=frozenset(kinds), key=f"item/{item}")
 
 
+def _line_fact(item: str, lines: Sequence[OfferLine], amount: Amount | None = None, kinds: Iterable[str] = ()) -> Proof:
+    """Return the fact on an item that the bid has. Its label tells the buyer where it stands."""
+    positions = [line.position for line in lines if line.position]
+    fact = _fact(item, _describe_lines(lines), amount, kinds)
+    if not positions:
+        return fact
+    text = Text("Item {position}") if len(positions) == 1 else Text("Items {position}")
+    return replace(fact, label=text.filled(position=abbreviate_names(positions)))
+
+
 def _own_item_fact(line: OfferLine) -> Proof:
     label = Text("Item {position}", position=line.position)
     return Proof(OWN_ITEM_SUBJECT, "", label, _describe_lines([line]), key=own_item_key(line))
@@ -81,10 +92,10 @@ def _item_facts(offer: Offer, lines: Sequence[OfferLine]) -> Iterator[Proof]:
     for service in SERVICE_ITEMS:
         if work := [line for line in lines if _is_service(line, service)]:
             days = Amount("count", sum(Fraction(line.quantity) for line in work))
-            yield _fact(service, _describe_lines(work), days if all(line.unit == "day" for line in work) else None)
+            yield _line_fact(service, work, days if all(line.unit == "day" for line in work) else None)
     if licences := [line for line in lines if line.group == LICENCE_HEADING]:
         kinds = {kind for line in licences for kind in (line.part, line.part.partition("-")[0])}
-        yield _fact("licences", _describe_lines(licences), kinds=kinds)
+        yield _line_fact("licences", licences, kinds=kinds)
 
 
 def _is_service(line: OfferLine, service: BidItem) -> bool:
@@ -99,16 +110,17 @@ def _device_facts(offer: Offer, lines: Sequence[OfferLine]) -> Iterator[Proof]:
     if switches:
         count = Amount("count", sum(int(line.quantity) for line, _ in switches))
         speed = max((part.main_ports.gbps for _, part in switches if part.main_ports), default=None)
-        yield replace(_fact("switches", _describe_lines([line for line, _ in switches]), count), speed=speed)
+        yield replace(_line_fact("switches", [line for line, _ in switches], count), speed=speed)
     tapes = [(line, part) for line in lines if isinstance(part := parts.get(line.part), TapeDrive)]
     if tapes:
         kinds = ("library",) if any(part.slots > 1 for _, part in tapes) else ()
-        yield _fact("tape device", _describe_lines([line for line, _ in tapes]), kinds=kinds)
-    runtimes = [location.ups.runtime_minutes for location in offer.design.locations if location.ups]
-    if runtimes and (units := [line for line in lines if line.group == UPS_HEADING]):
-        minutes = min(runtimes)
-        text = Text("{units}, for an estimated {n:minute|minutes}", units=_describe_lines(units), n=minutes)
-        yield _fact("ups", text, Amount("seconds", minutes * SECONDS_PER_MINUTE))
+        yield _line_fact("tape device", [line for line, _ in tapes], kinds=kinds)
+    minutes = shortest_ups_runtime(offer)
+    if minutes is not None:
+        units = [line for line in lines if line.group == UPS_HEADING]
+        fact = _line_fact("ups", units, Amount("seconds", minutes * SECONDS_PER_MINUTE))
+        text = Text("{units}, for an estimated {n:minute|minutes} at the typical load", units=fact.value, n=minutes)
+        yield replace(fact, value=text)
 
 
 def is_absent(fact: Proof) -> bool:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from typing import Literal, NamedTuple
@@ -11,15 +12,18 @@ from wizard.documents.offer.document import offer_source
 from wizard.documents.offer.prerequisites import prerequisite_blocks
 from wizard.documents.offer.scope import excluded_items
 from wizard.documents.offer.server_contents import shorter_warranties
+from wizard.engine.requirements.defaults import resolve_answers
 from wizard.flow.offer.order_checks import row_name
 from wizard.flow.offer.send_checks import describe_binding_examples
+from wizard.flow.offer.services import offer_rules
 from wizard.model.inputs.tender import MET_STATUSES, Answer, Requirement
 from wizard.model.labels.names import join_texts, name_requirements
 from wizard.model.sales.offer import Offer
 from wizard.model.values.judgement import Level
 from wizard.model.values.text import Language, Text
-from wizard.tender.items import describe_item_question
+from wizard.tender.items import bid_facts, describe_item_question, is_absent
 
+_GROWTH = re.compile("growth|wachstum|zuwachs", re.IGNORECASE)
 TaskPlace = Literal["support", "backup", "design", "prices"]
 
 
@@ -77,7 +81,9 @@ def answer_tasks(answers: Sequence[Answer]) -> Iterator[BidTask]:
             text = Text("In {name}, the bid has “{figure}”.", name=row.name, figure=answer.hint or "")
             yield BidTask("compare", text, Text("You explained a yes"), row=row)
         if answer.status in MET_STATUSES and answer.doubted:
-            yield BidTask("compare", describe_item_question(row.name, answer.doubted), Text("Your yes"), row=row)
+            yield BidTask(
+                "compare", describe_item_question(row.name, answer.doubted), Text("You answered yes"), row=row
+            )
         if row.klass not in ("evaluated", "unknown"):
             continue
         if answer.status in ("not", "partly"):
@@ -89,10 +95,26 @@ def answer_tasks(answers: Sequence[Answer]) -> Iterator[BidTask]:
         yield BidTask("compare", text.filled(rows=name_requirements([row.name for row in rows])), title, row=rows[0])
 
 
+def growth_tasks(answers: Sequence[Answer], offer: Offer) -> Iterator[BidTask]:
+    """Yield each yes to a row on growth, if the bid says that it plans none."""
+    answered = (answer.requirement for answer in answers if answer.own and answer.status in MET_STATUSES)
+    rows = [row for row in answered if _GROWTH.search(row.full_text)]
+    if not rows or not offer.project.workload.groups or resolve_answers(offer.project, offer_rules(offer)).grows:
+        return
+    for row in rows:
+        text = Text("Requirement {name} speaks of growth, but the bid plans none. Enter it under Workload.")
+        yield BidTask("compare", text.filled(name=row.name), Text("You answered yes"), row=row)
+
+
 def price_tasks(offer: Offer, language: Language) -> Iterator[BidTask]:
     """Yield what other offers print and a bid does not, because a buyer could read it as a reservation."""
     for item in excluded_items(offer_source(offer, language)):
         yield BidTask("price", item, Text("Not included"), "prices")
+    work = [fact for fact in bid_facts(offer) if fact.subject in ("installation", "migration")]
+    if any(line.counted and line.group == "services" for line in offer.lines):  # The exclusions then name neither.
+        is_needed = {"installation": True, "migration": bool(offer.assessment.demand.guests)}
+        absent = (fact for fact in work if is_absent(fact) and is_needed[fact.subject])
+        yield from (BidTask("price", fact.label, Text("Not included"), "prices") for fact in absent)
     for line in offer.lines:
         for row in shorter_warranties(line, offer):
             text = Text("{item}: your supplier quotes “{stated}”. Check that your price covers the promised warranty.")
