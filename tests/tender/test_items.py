@@ -20,7 +20,7 @@ from wizard.tender.fit_design import DesignFitter, apply_fix
 from wizard.tender.importer.read import read_requirements
 from wizard.tender.items import bid_facts
 from wizard.tender.row_states import row_state
-from wizard.tender.tasks import answer_tasks
+from wizard.tender.tasks import answer_tasks, growth_tasks, price_tasks
 
 pytestmark = pytest.mark.slow
 
@@ -55,13 +55,13 @@ def with_yes(project, rows, **fields):
     ("text", "change", "included"),
     [
         (SWITCHES, "new switches", "2 × "),
-        (UPS, "UPS, a UPS runtime of at least 25 minutes", "for an estimated"),
+        (UPS, "a UPS for at least 25 minutes", "for an estimated"),
         ("A second copy of the backups must be held off site.", "off-site backup copy", "included"),
-        ("A tape library must be supplied.", "tape backups, a tape library", "LTO"),
+        ("A tape library must be supplied.", "a tape library", "LTO"),
         ("Installation und Inbetriebnahme vor Ort", "Installation and commissioning", "days"),
         ("The supplier must migrate all existing virtual machines.", "VM migration", "days"),
         ("Schulung von 3 Administratoren (4 Tage)", "Administrator training (4 days)", "4 days"),
-        ("Windows Server licences must be included.", "Microsoft licences", "Windows Server"),
+        ("Windows Server licences must be included.", "new Windows Server licences", "Windows Server"),
     ],
 )
 def test_a_yes_without_its_item_blocks_until_the_fix_adds_it(tmp_path, project, text, change, included):
@@ -89,6 +89,21 @@ def test_another_edition_meets_no_row(tmp_path, project):
     rows = listed(tmp_path, "Windows Server Datacenter licences must be included.", "100 Windows Server CALs")
     answers = answers_of(rows, with_answers(project, {"licences.in_offer": True, "licences.windows": "per-vm"}))
     assert list(map(row_state, answers)) == ["missed", "missed"]
+
+
+def test_a_sold_migration_does_not_hide_the_missing_installation(project):
+    migration = {"id": "service.migration", "text": "VM migration", "unit_net": 900}
+    tasks = price_tasks(offer_of(with_answer(project, "offer.positions", [migration])), ENGLISH)
+    assert [str(task.text) for task in tasks if "Installation" in str(task.text) or "migr" in str(task.text)] == [
+        "Installation"
+    ]
+
+
+def test_a_yes_to_growth_is_named_until_growth_is_planned(tmp_path, project):
+    rows = listed(tmp_path, "The solution must allow for 20 % growth over the contract term.")
+    for percent, count in ((None, 1), (7, 0)):
+        answered = with_yes(with_answer(project, "workload.growth_percent_per_year", percent), rows)
+        assert len(list(growth_tasks(answers_of(rows, answered), offer_of(answered)))) == count
 
 
 def test_an_optional_item_is_not_in_the_bid(tmp_path, project):

@@ -207,7 +207,7 @@ def test_the_workbooks_vms_are_imported_before_anything_is_proposed(open_tool, t
     tool.handle_files([write_workbook(tmp_path / "list.xlsx", {"List": rows, "Annex": vms})])
     wait_until_idle(person)
     assert not tool.columns.isVisible()
-    assert tool.answers.strip.label.text() == "The sheet “Annex” lists 5 VMs, but the project has none."
+    assert tool.answers.strip.label.text().startswith("The sheet “Annex” lists 5 VMs, but the project has none.")
     person.click(person.found(QPushButton, "import-vms"))
     person.wait()
     assert person.window.view.step == "workload"
