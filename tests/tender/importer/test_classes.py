@@ -145,3 +145,9 @@ def test_a_heading_that_could_be_a_requirement_is_named(tmp_path):
     listed = read_numbered(tmp_path, "1;Backup;;", "2;Daily backups;M;", "3;Delivery terms;;", "4;Free delivery;M;")
     assert [row.id for row in listed.requirements] == ["2", "4"]
     assert listed.unclassified_titles == ("Delivery terms",)
+
+
+def test_a_heading_is_its_text_wherever_its_number_stands(tmp_path):
+    path = tmp_path / "list.csv"
+    path.write_text("Requirement;Priority;Ref\nBackup;;B\nDaily backups;M;B1", encoding="utf-8")
+    assert [row.headings for row in read_requirements(path).requirements] == [("Backup",)]

@@ -205,7 +205,7 @@ def _iter_requirements(
         if number in titles or (
             (len(filled) == 1 or numbered) and _is_section_heading(filled[-1], text, numbered=has_id)
         ):
-            title = filled[-1]
+            title = titles[number].text if number in titles else filled[-1]
             sections.add(title, row_id if numbered else _section_number(title))
             section_class = class_from_section_heading(title) or section_class
             reader.start_section()
