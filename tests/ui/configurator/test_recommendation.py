@@ -110,8 +110,9 @@ def test_pinned_hardware_without_vms_has_a_result(open_window: OpenWindow) -> No
     person.wait()
     person.fill("preferences.nodes_per_site", "3")
     person.wait()
+    person.session.apply_change(with_pins(person.session.project, {"vendor": "Lenovo"}), Text("Manufacturer"))
+    person.wait()
     open_rows(person)
-    person.choose("preferences.vendor", "Lenovo")
     person.fill("preferences.memory_per_node", "256")
     person.wait()
     nodes = person.session.assessment.chosen.configuration.clusters[0].groups[0]

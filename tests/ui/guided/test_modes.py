@@ -330,7 +330,9 @@ def test_every_parameter_can_be_reached_in_expert_mode(open_window: OpenWindow) 
     written_by_the_program = {"format", "catalogue_currency", "survey", "unknown", "existing.way", "automatic"}
     written_by_the_program.add("offer.discount_rest_net")  # by a target price
     missing = expected - written_by_the_program - reachable
-    assert sorted(path for path in missing if not path.startswith(("kept_for.", "budget.concessions."))) == []
+    # The manufacturers and the subscription levels have priced lists, and the services a priced tick.
+    priced = ("preferences.vendor", "preferences.backup_subscription", "budget.counts_services")
+    assert sorted(path for path in missing if not path.startswith(("kept_for.", "budget.concessions.", *priced))) == []
 
 
 def test_a_click_during_a_language_switch_is_handled(open_window: OpenWindow) -> None:

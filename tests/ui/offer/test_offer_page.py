@@ -98,7 +98,8 @@ def test_a_new_item_is_scrolled_into_view_and_focused(person: Person) -> None:
     view = items_tab(person).grid
     person.qtbot.waitUntil(lambda: not view.visibleRegion().isEmpty())
     rect = view.visualRect(view.currentIndex())
-    assert view.currentIndex().data() == "Installation und Inbetriebnahme"
+    assert view.currentIndex().data() == "Installation and commissioning"
+    assert person.session.project.offer.positions[-1].text == "Installation und Inbetriebnahme"
     assert view.viewport().visibleRegion().contains(rect.center())
     assert person.focus() is view
 
