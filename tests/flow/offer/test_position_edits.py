@@ -258,7 +258,7 @@ def test_arbitrary_position_text_survives_saving(name, tmp_path):
 
 def test_services_come_in_the_customers_language():
     project = position_edits.add_service(PROJECT, "migration", language("de"), quantity=D(3), unit_net=D("1100.00"))
-    assert str(line_by_key(build_offer_for(project), "own-1").text) == "Migration der VMs"
+    assert project.offer.positions[0].text == "Migration der VMs"
 
 
 def test_offer_is_converted_at_the_given_exchange_rate():

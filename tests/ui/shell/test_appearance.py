@@ -131,7 +131,7 @@ def test_tab_reaches_the_whole_page_and_comes_back(open_window: OpenWindow) -> N
         visited.append(person.focus())
         person.press("Tab")
     names = {widget.accessibleName() for widget in visited}
-    assert {"Budget, net", "Subscription", "More", "Next", "Save", "File"} <= names
+    assert {"Budget, net", "Subscription for the nodes", "More", "Next", "Save", "File"} <= names
 
 
 @pytest.mark.slow
