@@ -9,13 +9,9 @@ from typing import Final
 from wizard.model.inputs.tender import Amount, Proof
 from wizard.model.values.units import SECONDS_PER_DAY
 from wizard.tender.parsing.conditions import RequirementCondition
+from wizard.tender.parsing.number_words import NUMBER_WORDS
 from wizard.tender.parsing.parser import stated_minimums
 
-NUMBER_WORDS: Final = {
-    word: number
-    for words in ("two three four five six seven eight nine ten", "zwei drei vier fünf sechs sieben acht neun zehn")
-    for number, word in enumerate(words.split(), start=2)
-}
 _COUNT: Final = re.compile(
     r"(?P<limit>(?:at most|not? more than|up to|max\S*(?: of)?|höchstens|nicht mehr als|bis zu|[<≤]=?) ?)?"
     r"(?P<failed>(?:failure|loss) of (?:any |up to )?|ausfall (?:von )?(?:bis zu )?)?"

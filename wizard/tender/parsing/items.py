@@ -12,8 +12,8 @@ from unicodedata import normalize
 from wizard.model.inputs.tender import Amount, Requirement
 from wizard.model.values.units import SECONDS_PER_MINUTE
 from wizard.tender.parsing.conditions import RequirementCondition
+from wizard.tender.parsing.number_words import NUMBER_WORDS
 from wizard.tender.parsing.parser import stated_minimums
-from wizard.tender.shortfalls import NUMBER_WORDS
 
 BidItem = Literal["switches", "ups", "offsite copy", "tape device", "installation", "migration", "training", "licences"]
 _Reading = Literal["asked", "doubtful", "mentioned"]
