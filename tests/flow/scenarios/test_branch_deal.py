@@ -6,7 +6,7 @@ from tests.support.deals import deal_of
 from tests.support.documents.blocks import with_plain_spaces
 from tests.support.documents.reading import pdf_pages
 from tests.support.engine.sites import servers
-from wizard.documents.offer.site_names import describe_any_cluster
+from wizard.documents.offer.site_names import at_any_cluster
 from wizard.documents.pdf import pdf
 from wizard.flow.export.bill_changes import with_changes_since_revision
 from wizard.flow.project.branch_standby import with_branches_covered
@@ -51,7 +51,7 @@ def test_each_kind_of_branch_has_its_own_bandwidth(deal):
 
 
 def test_abbreviations_count_identical_branches(deal):
-    assert with_plain_spaces(str(describe_any_cluster(deal.design.active_sites))) == "Works or one of 10 other sites"
+    assert with_plain_spaces(str(at_any_cluster(deal.design.active_sites))) == "at Works or one of 10 other sites"
     assert str(abbreviate_names(["A", "B", "8 × C"], [1, 1, 8])) == "A, B and 8 more"
 
 
@@ -65,7 +65,7 @@ def test_a_revision_with_hourly_backups_says_only_what_changed(deal):
         "The standby site takes over 24 of 60 VMs.",
         "hourly instead of daily",
         "At least 4 Mbit/s for backups",
-        "If a server fails at Shop or Depot,",
+        "If a server fails at Shop or Depot",
     ):
         assert true in text
     for untrue in ("VMs changed", "new price", "(standby)", "A connection for backups"):
