@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from fractions import Fraction
 from typing import Literal, NamedTuple
 
 from wizard.documents.drawings.system.words import describe_usable_size
@@ -11,12 +10,12 @@ from wizard.documents.offer.existing_servers import describe_decision, describe_
 from wizard.documents.offer.failure_table import count_vms_without_ha
 from wizard.documents.offer.opening import describe_lifetime, describe_other_vms, describe_thin_provisioning
 from wizard.documents.offer.plain_language import describe_uncovered_vms
-from wizard.documents.offer.server_failure import ServerFailure, describe_local_loss
+from wizard.documents.offer.server_failure import ServerFailure, describe_local_loss, describe_lost_work
 from wizard.documents.offer.site_names import at_any_cluster, short_site_name
 from wizard.documents.offer.storage_summary import describe_pools, describe_unknown_storage
 from wizard.documents.proofs.hardware import tolerated_failures
 from wizard.model.inputs.site_settings import with_site_settings_in_groups
-from wizard.model.labels.names import join_texts, lost_time
+from wizard.model.labels.names import join_texts
 from wizard.model.results.backup_coverage import describe_vms_without_backup
 from wizard.model.results.design import Design, SiteDesign
 from wizard.model.results.pools import stated_pools
@@ -142,7 +141,7 @@ def _node_facts(offer: Offer) -> Iterator[KeyFact]:
 def _restart_fact(label: Text, offer: Offer, clusters: Sequence[Design], sites: Sequence[SiteDesign]) -> KeyFact:
     failure = ServerFailure.of(offer.design, clusters)
     lost = max(cluster.recovery.rpo_minutes or 0 for cluster in clusters)
-    loss = describe_local_loss(offer.design) or _describe_loss(lost)
+    loss = describe_local_loss(offer.design) or describe_lost_work(lost)
     if failure.is_manual:
         restart = Text("An administrator restarts its VMs on another node.")
         return KeyFact("node", "manual", label, Text("Manual restart"), (restart, loss))
@@ -163,7 +162,7 @@ def _restart_fact(label: Text, offer: Offer, clusters: Sequence[Design], sites: 
 def _repair_fact(label: Text, clusters: Sequence[Design]) -> KeyFact:
     details = [Text("They run again after the repair.")]
     if minutes := max(cluster.recovery.rpo_minutes or 0 for cluster in clusters):
-        details.append(_describe_loss(minutes))
+        details.append(describe_lost_work(minutes))
     return KeyFact("node", "repair", label, Text("Its VMs are down"), tuple(details))
 
 
@@ -187,10 +186,10 @@ def _failover_facts(offer: Offer) -> Iterator[KeyFact]:
     if survives_loss_of_any_site(design):
         lost = max(cluster.design.recovery.rpo_minutes or 0 for cluster in design.clusters)
         takeover = Text("Its VMs restart at another site, as after a node failure.")
-        yield KeyFact("site", "automatic", label, Text("Automatic failover"), (takeover, _describe_loss(lost)))
+        yield KeyFact("site", "automatic", label, Text("Automatic failover"), (takeover, describe_lost_work(lost)))
         return
     for failover in site_failovers(design):
-        loss = _describe_loss(failover.rpo_minutes or 0)
+        loss = describe_lost_work(failover.rpo_minutes or 0)
         if failover.rooms:
             rooms = describe_either_room(tuple(map(short_site_name, failover.rooms)))
             takeover = Text("If {site} fails, the other takes over.", site=rooms)
@@ -228,7 +227,7 @@ def _backup_facts(design: Design) -> Iterator[KeyFact]:
         note = Text("No new backup is included.")
         yield KeyFact("site", "own-backup", Text("Backup"), Text("Provided by you"), (note,))
     elif design.promised_site_rpo_minutes is not None:
-        details = (Text("You restore it to new servers."), _describe_loss(design.promised_site_rpo_minutes))
+        details = (Text("You restore it to new servers."), describe_lost_work(design.promised_site_rpo_minutes))
         yield KeyFact("site", "offsite", label, Text("Off-site backup"), details)
     elif not design.includes_backup:
         note = Text("Lost data cannot be restored.")
@@ -255,9 +254,3 @@ def _existing_facts(offer: Offer) -> Iterator[KeyFact]:
         yield KeyFact("existing", "expansion", label, value, (Text("The expansion is not in the price."), *thin))
     elif thin:
         yield KeyFact("existing", "thin", label, Text("Thin provisioning"), thin)
-
-
-def _describe_loss(minutes: Fraction | int) -> Text:
-    if not minutes:
-        return Text("No saved data is lost.")
-    return Text("Up to {time} of changes may be lost.", time=lost_time(minutes))
