@@ -198,8 +198,8 @@ def _read_clause(clause: str) -> Iterator[tuple[BidItem, _Reading]]:
     for item in sorted(matches, key=lambda item: matches[item].start()):
         lacks_context = item in _CONTEXTS and not _CONTEXTS[item].search(clause)
         has_other_meaning = item in _OTHER_MEANINGS and _OTHER_MEANINGS[item].search(clause)
-        is_supplier_task = re.search(_SUPPLIER, clause) is not None
-        if lacks_context or (has_other_meaning and not is_supplier_task):
+        names_supplier = re.search(_SUPPLIER, clause) is not None
+        if lacks_context or (has_other_meaning and not names_supplier):
             continue
         reading = _read_item(item, clause, matches[item], follows_request=follows_request)
         if reading == "asked" and (has_other_meaning or _OPTION.search(clause)):
