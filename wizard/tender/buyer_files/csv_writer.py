@@ -1,4 +1,4 @@
-"""Write answers into a buyer's CSV file, preserving all other bytes."""
+"""Write answers and prices into a buyer's CSV file, preserving all other bytes."""
 
 from __future__ import annotations
 

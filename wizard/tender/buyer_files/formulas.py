@@ -14,7 +14,7 @@ from openpyxl.formula import Tokenizer
 from openpyxl.formula.tokenizer import Token
 from openpyxl.formula.translate import Translator
 
-from wizard.tender.buyer_files.sheet_xml import BuyerSheet, column_name, column_number
+from wizard.tender.buyer_files.sheet_xml import BuyerSheet, CellFormula, column_name, column_number
 
 _RANGE_REFERENCE = re.compile(
     r"(?:(?P<sheet>'(?:[^']|'')+'|[^'!]+)!)?"
@@ -35,7 +35,9 @@ CellPosition = tuple[int, int]
 
 
 @dataclass(frozen=True, slots=True)
-class _CellRange:
+class CellRange:
+    """A rectangle of cells on a sheet, whose name is case-folded."""
+
     sheet: str
     top: int
     bottom: int
@@ -62,8 +64,8 @@ class _FormulaCell:
 
     sheet: str
     position: CellPosition
-    array_range: _CellRange | None
-    ranges: tuple[_CellRange, ...] | None
+    array_range: CellRange | None
+    ranges: tuple[CellRange, ...] | None
 
     def depends_on(self, sheet: str, position: CellPosition) -> bool:
         return any(cell_range.sheet == sheet and cell_range.contains(position) for cell_range in self.ranges or ())
@@ -139,7 +141,13 @@ def _output_cells(formula: _FormulaCell) -> Iterator[CellPosition]:
 
 
 def _iter_formula_cells(name: str, sheet: BuyerSheet, names: Mapping[str, str]) -> Iterator[_FormulaCell]:
-    """Yield the formulas of a sheet, expanding shared formulas for each cell."""
+    for position, formula, text in sheet_formulas(sheet):
+        array_range = parse_range(formula.array_range, name) if formula.array_range else None
+        yield _FormulaCell(name, position, array_range, referenced_ranges(text, name, names))
+
+
+def sheet_formulas(sheet: BuyerSheet) -> Iterator[tuple[CellPosition, CellFormula, str]]:
+    """Yield each formula of a sheet with its text, expanding shared formulas for each cell."""
     shared: dict[str, tuple[str, str]] = {}
     for number, row in sheet.rows.items():
         for column, cell in row.cells.items():
@@ -152,8 +160,7 @@ def _iter_formula_cells(name: str, sheet: BuyerSheet, names: Mapping[str, str]) 
                 shared[formula.shared_index] = (text, address)
             elif formula.shared_index is not None:
                 text = _shift_formula(*shared.get(formula.shared_index, ("", address)), address)
-            array_range = _parse_range(formula.array_range, name) if formula.array_range else None
-            yield _FormulaCell(name, (number, column), array_range, _referenced_ranges(text, name, names))
+            yield (number, column), formula, text
 
 
 def _shift_formula(text: str, origin: str, address: str) -> str:
@@ -163,9 +170,9 @@ def _shift_formula(text: str, origin: str, address: str) -> str:
         return ""
 
 
-def _referenced_ranges(
+def referenced_ranges(
     formula: str, sheet: str, names: Mapping[str, str], depth: int = 0
-) -> tuple[_CellRange, ...] | None:
+) -> tuple[CellRange, ...] | None:
     """Return the ranges that a formula reads, or None if they cannot be resolved."""
     if len(formula) < 2 or depth > _MAX_NAME_DEPTH:
         return None
@@ -173,7 +180,7 @@ def _referenced_ranges(
         tokens = Tokenizer(formula).items
     except Exception:  # noqa: BLE001 - a formula that cannot be tokenised is unresolvable
         return None
-    ranges: list[_CellRange] = []
+    ranges: list[CellRange] = []
     for token in tokens:
         if token.type == Token.FUNC and token.value.upper().endswith(_INDIRECT_FUNCTIONS):
             return None
@@ -185,17 +192,17 @@ def _referenced_ranges(
     return tuple(ranges)
 
 
-def _operand_ranges(value: str, sheet: str, names: Mapping[str, str], depth: int) -> tuple[_CellRange, ...] | None:
+def _operand_ranges(value: str, sheet: str, names: Mapping[str, str], depth: int) -> tuple[CellRange, ...] | None:
     if _EXTERNAL_REFERENCE.match(value):
         return ()  # another file: no answer changes it, and only its cached result is available
-    cell_range = _parse_range(value, sheet)
+    cell_range = parse_range(value, sheet)
     if cell_range is not None:
         return (cell_range,)
     name = value.rpartition("!")[2].casefold()
-    return _referenced_ranges(f"={names[name]}", sheet, names, depth + 1) if name in names else None
+    return referenced_ranges(f"={names[name]}", sheet, names, depth + 1) if name in names else None
 
 
-def _parse_range(reference: str, sheet: str) -> _CellRange | None:
+def parse_range(reference: str, sheet: str) -> CellRange | None:
     """Parse a range reference; whole rows and columns extend to the edge of the sheet."""
     match = _RANGE_REFERENCE.fullmatch(reference)
     if match is None or not (match["left"] or match["top"]) or ":" in (match["sheet"] or ""):
@@ -208,9 +215,9 @@ def _parse_range(reference: str, sheet: str) -> _CellRange | None:
     left = column_number(match["left"].upper()) if match["left"] else 0
     is_single_cell = ":" not in reference.rpartition("!")[2]
     if is_single_cell:
-        return _CellRange(sheet_name, top=top, bottom=top, left=left, right=left)
+        return CellRange(sheet_name, top=top, bottom=top, left=left, right=left)
     bottom = int(match["bottom"] or _LAST_ROW)
     right = column_number(match["right"].upper()) if match["right"] else _LAST_COLUMN
-    return _CellRange(
+    return CellRange(
         sheet_name, top=min(top, bottom), bottom=max(top, bottom), left=min(left, right), right=max(left, right)
     )

@@ -11,6 +11,8 @@ from wizard.model.values.faults import FileFault
 from wizard.model.values.text import Text
 
 CELL_REFERENCE = re.compile(r"([A-Z]{1,3})(\d+)")
+_MAX_INDEXED_ROWS = 20
+"""Merged cells of up to this height are looked up by row, so that a merge in every row costs no quadratic time."""
 
 
 def unfillable_file_fault() -> FileFault:
@@ -59,6 +61,8 @@ class SheetCell:
     start: int
     end: int
     style: str | None
+    content_start: int
+    """The offset after its opening tag."""
     formula: CellFormula | None = None
     value_span: tuple[int, int] | None = None
 
@@ -83,6 +87,16 @@ class ColumnStyle(NamedTuple):
     style: str
 
 
+class MergedArea(NamedTuple):
+    """Merged cells: their name, such as ``A8:F8``, and their first and last row (from 1) and column (from 0)."""
+
+    name: str
+    top: int
+    left: int
+    bottom: int
+    right: int
+
+
 class BuyerSheet:
     """An index of the byte offsets of the rows and cells in a sheet's XML."""
 
@@ -90,12 +104,15 @@ class BuyerSheet:
         self.content = content
         self.rows: dict[int, BuyerRow] = {}
         self.protected = False
-        self.merged_ranges: list[str] = []
+        self._merged_by_row: dict[int, list[MergedArea]] = {}
+        self._tall_merged: list[MergedArea] = []
         self.dropdown_lists: list[tuple[str, str]] = []
         """The list-validated ranges with their formulas."""
         self.column_styles: list[ColumnStyle] = []
         self.data_end = -1
         self.formula_count = 0
+        self.prefix = ""
+        """The namespace prefix of its elements, such as ``x:``."""
         self._row: BuyerRow | None = None
         self._cell: SheetCell | None = None
         self._column = 0
@@ -109,6 +126,33 @@ class BuyerSheet:
             self._parser.Parse(content, True)
         except expat.ExpatError as error:
             raise unfillable_file_fault() from error
+
+    def cell(self, row: int, column: int) -> SheetCell | None:
+        """Return a cell, if the XML has it."""
+        return self.rows[row].cells.get(column) if row in self.rows else None
+
+    def style(self, row: int, column: int) -> str | None:
+        """Return the style of a cell, or else that of its column."""
+        if (cell := self.cell(row, column)) is not None:
+            return cell.style
+        return next((style for first, last, style in self.column_styles if first <= column <= last), None)
+
+    def merged_area(self, row: int, column: int) -> MergedArea | None:
+        """Return the merged cells that a cell is part of."""
+        candidates = (*self._merged_by_row.get(row, ()), *self._tall_merged)
+        inside = (area for area in candidates if area.top <= row <= area.bottom and area.left <= column <= area.right)
+        return next(inside, None)
+
+    def _add_merged(self, name: str) -> None:
+        corners = [(int(match[2]), column_number(match[1])) for match in CELL_REFERENCE.finditer(name)]
+        if not corners:
+            return
+        area = MergedArea(name, *corners[0], *corners[-1])
+        if area.bottom - area.top > _MAX_INDEXED_ROWS:
+            self._tall_merged.append(area)
+            return
+        for row in range(area.top, area.bottom + 1):
+            self._merged_by_row.setdefault(row, []).append(area)
 
     def _tag_end(self) -> int:
         """Return the end offset of the tag at the parser's current position."""
@@ -128,14 +172,15 @@ class BuyerSheet:
         name = name.rpartition(":")[2]
         offset = self._parser.CurrentByteIndex
         if name == "row":
-            number = int(attributes.get("r", max(self.rows, default=0) + 1))
+            number = int(attributes.get("r") or next(reversed(self.rows), 0) + 1)
             end = self._tag_end()
             closed = self.content[end - 2 : end] == b"/>"
             self._row = self.rows[number] = BuyerRow(number, offset, -1 if closed else end, end)
         elif name == "c" and self._row is not None:
+            end = self._tag_end()
             match = CELL_REFERENCE.fullmatch(attributes.get("r", ""))
             self._column = column_number(match[1]) if match else max(self._row.cells, default=-1) + 1
-            self._cell = SheetCell(offset, self._tag_end(), attributes.get("s"))
+            self._cell = SheetCell(offset, end, attributes.get("s"), content_start=end)
         elif name == "f":
             self.formula_count += 1
             if self._cell is not None:
@@ -147,7 +192,7 @@ class BuyerSheet:
         elif name == "sheetProtection":
             self.protected = attributes.get("sheet", "0") in ("1", "true")
         elif name == "mergeCell":
-            self.merged_ranges.append(attributes.get("ref", ""))
+            self._add_merged(attributes.get("ref", ""))
         elif name == "col" and "style" in attributes:
             self.column_styles.append(
                 ColumnStyle(int(attributes["min"]) - 1, int(attributes["max"]) - 1, attributes["style"])
@@ -162,8 +207,8 @@ class BuyerSheet:
         if self._text_chunks is not None:
             self._text_chunks.append(text)
 
-    def _on_end(self, name: str) -> None:
-        name = name.rpartition(":")[2]
+    def _on_end(self, qualified_name: str) -> None:
+        name = qualified_name.rpartition(":")[2]
         offset = self._parser.CurrentByteIndex
         if name == "c" and self._cell is not None and self._row is not None:
             cell = self._cell
@@ -191,6 +236,7 @@ class BuyerSheet:
             self._validation_range = ""
         elif name == "sheetData":
             self.data_end = offset
+            self.prefix = qualified_name.removesuffix(name)
 
     def _empty_element_end(self, offset: int) -> int:
         """Return the end offset of the empty element that starts at ``offset``."""

@@ -1,6 +1,6 @@
-"""Write answers into a buyer's own workbook, preserving all other bytes.
+"""Write answers and prices into a buyer's own workbook, preserving all other bytes.
 
-The workbook is never loaded and re-saved, which would drop features that the library does not support. The answer cells
+The workbook is never loaded and re-saved, which would drop features that the library does not support. The filled cells
 are replaced in the sheet's XML, and all other parts of the package are copied unchanged. Locked cells, formula cells
 and cells within a merged range are not written; each is reported.
 """
@@ -8,21 +8,20 @@ and cells within a merged range are not written; each is reported.
 from __future__ import annotations
 
 import io
+import re
 import zipfile
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
+from decimal import Decimal
 from typing import NamedTuple
 from xml.sax.saxutils import escape
 
 from wizard.documents.xml_characters import INVALID_XML_CHARACTERS
 from wizard.model.values.text import Text
-from wizard.tender.buyer_files.formulas import find_stale_formulas
+from wizard.tender.buyer_files.formulas import CellPosition, find_stale_formulas
 from wizard.tender.buyer_files.sheet_xml import (
-    CELL_REFERENCE,
     BuyerSheet,
-    SheetCell,
     column_name,
-    column_number,
     unfillable_file_fault,
 )
 from wizard.tender.buyer_files.workbook_metadata import (
@@ -35,6 +34,8 @@ from wizard.tender.buyer_files.workbook_metadata import (
 
 CellTexts = Mapping[tuple[int, int], str]
 """Texts by row (from 1) and column (from 0)."""
+_TYPE_ATTRIBUTE = re.compile(rb"""\s+t=(?:"[^"]*"|'[^']*')""")
+"""The type of a cell's value, such as ``t="str"``; a number has none."""
 _MAX_SHEET_BYTES = 200 * 2**20
 
 
@@ -44,6 +45,13 @@ class ByteEdit(NamedTuple):
     start: int
     end: int
     replacement: bytes
+
+
+class SheetNumbers(NamedTuple):
+    """The numbers to write into a sheet, and what its formulas then result in."""
+
+    cells: Mapping[CellPosition, Decimal]
+    results: Mapping[CellPosition, Decimal | str]
 
 
 @dataclass
@@ -63,40 +71,45 @@ class FilledFile:
         return len(self.cells)
 
 
-def fill_workbook(content: bytes, cells: Mapping[str, CellTexts]) -> FilledFile:
-    """Return the workbook with the given texts written into the cells of each named sheet.
+def fill_workbook(
+    content: bytes, cells: Mapping[str, CellTexts], numbers: Mapping[str, SheetNumbers] | None = None
+) -> FilledFile:
+    """Return the workbook with the given texts and numbers written into the cells of each named sheet.
 
-    The cached results of dependent formulas are removed and the file is flagged for recalculation on opening, so a
-    reader sees the new result or none, never a stale one.
+    A dependent formula gets its new result if ``numbers`` has that. Otherwise its cached result is removed and the file
+    is flagged for recalculation on opening, so a reader sees the new result or none, never a stale one.
 
     Raises
     ------
     FileFault
         If a sheet does not exist, or the file is damaged.
     """
+    numbers = numbers or {}
+    values: dict[str, dict[CellPosition, str | Decimal]] = {name: dict(texts) for name, texts in cells.items()}
+    for name, sheet_numbers in numbers.items():
+        if sheet_numbers.cells:
+            values.setdefault(name, {}).update(sheet_numbers.cells)
     try:
         with zipfile.ZipFile(io.BytesIO(content)) as package:
-            parts = sheet_parts(package)
-            sheets = {name: _read_sheet(package, part) for name, part in parts.items() if part in package.namelist()}
+            sheets = read_sheets(package)
             filled = FilledFile(b"")
-            locked = _locked_styles(package)
-            changes = dict[str, list[ByteEdit]]()
-            written = dict[str, list[tuple[int, int]]]()
-            for name, texts in cells.items():
-                sheet_prefix = f"{name}!" if len(cells) > 1 else ""
-                planned, changes[name] = _plan_cell_edits(sheets[name], texts, locked, sheet_prefix)
+            locked = locked_styles(package)
+            changes = {name: list[ByteEdit]() for name in sheets}
+            written = dict[str, list[CellPosition]]()
+            for name, sheet_values in values.items():
+                sheet_prefix = f"{name}!" if len(values) > 1 else ""
+                planned, changes[name] = _plan_cell_edits(sheets[name], sheet_values, locked, sheet_prefix)
                 written[name] = planned.cells
                 filled.cells += planned.cells
                 filled.refused += planned.refused
             if filled.written_count:
-                stale = find_stale_formulas(sheets, defined_names(package), written)
-                for name, positions in stale.items():
-                    changes[name] = [*changes.get(name, []), *_clear_cached_values(sheets[name], positions)]
-                filled.recalculated = sum(len(positions) for positions in stale.values())
+                for name, position, result in _new_results(sheets, defined_names(package), written, numbers):
+                    changes[name] += _result_edits(sheets[name], position, result)
+                    if result is None:
+                        filled.recalculated += 1
+            parts = sheet_parts(package)
             replaced = {
-                parts[name]: _apply_edits(sheets[name].content, sheet_edits)
-                for name, sheet_edits in changes.items()
-                if sheet_edits
+                parts[name]: _apply_edits(sheets[name].content, edits) for name, edits in changes.items() if edits
             }
             if filled.recalculated:
                 replaced[WORKBOOK_PART] = with_full_recalculation(package.read(WORKBOOK_PART))
@@ -106,16 +119,68 @@ def fill_workbook(content: bytes, cells: Mapping[str, CellTexts]) -> FilledFile:
     return filled
 
 
-def _read_sheet(package: zipfile.ZipFile, part: str) -> BuyerSheet:
-    if package.getinfo(part).file_size > _MAX_SHEET_BYTES:
-        raise unfillable_file_fault()
-    return BuyerSheet(package.read(part))
+def read_sheets(package: zipfile.ZipFile) -> dict[str, BuyerSheet]:
+    """Return the sheets of a workbook by name.
+
+    Raises
+    ------
+    FileFault
+        If one is damaged or too large.
+    """
+    sheets = {}
+    for name, part in sheet_parts(package).items():
+        if part not in package.namelist():
+            continue
+        if package.getinfo(part).file_size > _MAX_SHEET_BYTES:
+            raise unfillable_file_fault()
+        sheets[name] = BuyerSheet(package.read(part))
+    return sheets
 
 
-def _clear_cached_values(sheet: BuyerSheet, positions: Iterable[tuple[int, int]]) -> list[ByteEdit]:
-    """Return the edits that remove the cached results of the given formula cells."""
-    values = (sheet.rows[row].cells[column].value_span for row, column in positions)
-    return [ByteEdit(*value, b"") for value in values if value is not None]
+def _new_results(
+    sheets: Mapping[str, BuyerSheet],
+    names: Mapping[str, str],
+    written: Mapping[str, Sequence[CellPosition]],
+    numbers: Mapping[str, SheetNumbers],
+) -> Iterator[tuple[str, CellPosition, Decimal | str | None]]:
+    """Yield each formula that the written cells affect, with its new result if that is known."""
+    answered = {
+        name: [position for position in positions if name not in numbers or position not in numbers[name].cells]
+        for name, positions in written.items()
+    }
+    # The results were calculated without the answers.
+    after_answers = find_stale_formulas(sheets, names, answered) if numbers and any(answered.values()) else {}
+    for name, positions in find_stale_formulas(sheets, names, written).items():
+        results = numbers[name].results if name in numbers else {}
+        unknown = set(after_answers.get(name, ()))
+        for position in positions:
+            yield name, position, None if position in unknown else results.get(position)
+
+
+def _result_edits(sheet: BuyerSheet, position: CellPosition, result: Decimal | str | None) -> list[ByteEdit]:
+    """Return the edits that replace the cached result of a formula, or only remove it."""
+    row, column = position
+    cell = sheet.rows[row].cells[column]
+    if result is None:
+        return [] if cell.value_span is None else [ByteEdit(*cell.value_span, b"")]
+    tag = _TYPE_ATTRIBUTE.sub(b"", sheet.content[cell.start : cell.content_start])
+    if isinstance(result, str):
+        tag = tag.removesuffix(b">") + b' t="str">'
+    closing_tag = sheet.content.rindex(b"<", cell.start, cell.end)
+    start, end = cell.value_span or (closing_tag, closing_tag)
+    return [
+        ByteEdit(cell.start, cell.content_start, tag),
+        ByteEdit(start, end, _value_xml(sheet.prefix, result).encode()),
+    ]
+
+
+def _value_xml(prefix: str, value: Decimal | str) -> str:
+    text = _xml_text(value) if isinstance(value, str) else f"{value:f}"
+    return f"<{prefix}v>{text}</{prefix}v>"
+
+
+def _xml_text(text: str) -> str:
+    return escape(INVALID_XML_CHARACTERS.sub("", text)[:32_000])
 
 
 def _apply_edits(content: bytes, edits: Sequence[ByteEdit]) -> bytes:
@@ -147,7 +212,7 @@ def read_dropdown_lists(content: bytes, sheet: str) -> tuple[tuple[str, str], ..
     )
 
 
-def _locked_styles(package: zipfile.ZipFile) -> list[bool]:
+def locked_styles(package: zipfile.ZipFile) -> list[bool]:
     """Return, for each cell style, whether sheet protection locks it; the default is locked."""
     locked: list[bool] = []
     inside = False
@@ -170,19 +235,18 @@ def _locked_styles(package: zipfile.ZipFile) -> list[bool]:
 
 
 def _plan_cell_edits(
-    sheet: BuyerSheet, cells: CellTexts, locked: Sequence[bool], prefix: str
+    sheet: BuyerSheet, cells: Mapping[CellPosition, str | Decimal], locked: Sequence[bool], prefix: str
 ) -> tuple[FilledFile, list[ByteEdit]]:
     filled = FilledFile(b"")
     edits: list[ByteEdit] = []
     added: dict[int, list[tuple[int, bytes]]] = {}
-    for (row, column), text in sorted(cells.items()):
+    for (row, column), value in sorted(cells.items()):
         name = f"{column_name(column)}{row}"
-        existing = sheet.rows[row].cells.get(column) if row in sheet.rows else None
-        style = existing.style if existing is not None else _column_style(sheet, column)
-        if (reason := _refusal_reason(sheet, existing, style, locked, row, column)) is not None:
+        if (reason := refusal_reason(sheet, locked, row, column)) is not None:
             filled.refused.append(Text("{cell}: {reason}", cell=prefix + name, reason=reason))
             continue
-        xml = _cell_xml(name, style, text)
+        existing = sheet.cell(row, column)
+        xml = _cell_xml(sheet.prefix, name, sheet.style(row, column), value)
         if existing is not None:
             edits.append(ByteEdit(existing.start, existing.end, xml))
         else:
@@ -191,40 +255,32 @@ def _plan_cell_edits(
     return filled, [*edits, *_insertion_edits(sheet, added)]
 
 
-def _refusal_reason(
-    sheet: BuyerSheet, existing: SheetCell | None, style: str | None, locked: Sequence[bool], row: int, column: int
-) -> Text | None:
+def refusal_reason(sheet: BuyerSheet, locked: Sequence[bool], row: int, column: int) -> Text | None:
+    """Return why a cell cannot be written; ``locked`` is the result of :func:`locked_styles`."""
+    existing = sheet.cell(row, column)
     if existing is not None and existing.formula is not None:
         return Text("contains a formula")
-    style_index = int(style or 0)
+    style_index = int(sheet.style(row, column) or 0)
     if sheet.protected and (style_index >= len(locked) or locked[style_index]):
         return Text("is locked")
-    for area in sheet.merged_ranges:
-        left, _, right = area.partition(":")
-        first = CELL_REFERENCE.fullmatch(left)
-        last = CELL_REFERENCE.fullmatch(right or left)
-        if first is None or last is None:
-            continue
-        inside = int(first[2]) <= row <= int(last[2])
-        inside = inside and column_number(first[1]) <= column <= column_number(last[1])
-        if inside and (int(first[2]), column_number(first[1])) != (row, column):
-            return Text("is part of the merged cells {area}", area=area)
+    area = sheet.merged_area(row, column)
+    if area is not None and (area.top, area.left) != (row, column):
+        return Text("is part of the merged cells {area}", area=area.name)
     return None
 
 
-def _column_style(sheet: BuyerSheet, column: int) -> str | None:
-    return next((style for first, last, style in sheet.column_styles if first <= column <= last), None)
-
-
-def _cell_xml(name: str, style: str | None, text: str) -> bytes:
-    clean = escape(INVALID_XML_CHARACTERS.sub("", text)[:32_000])
-    style_attribute = f' s="{style}"' if style is not None else ""
-    return f'<c r="{name}"{style_attribute} t="inlineStr"><is><t xml:space="preserve">{clean}</t></is></c>'.encode()
+def _cell_xml(prefix: str, name: str, style: str | None, value: str | Decimal) -> bytes:
+    attributes = f'r="{name}"' if style is None else f'r="{name}" s="{style}"'
+    if isinstance(value, Decimal):
+        return f"<{prefix}c {attributes}>{_value_xml(prefix, value)}</{prefix}c>".encode()
+    text = f'<{prefix}is><{prefix}t xml:space="preserve">{_xml_text(value)}</{prefix}t></{prefix}is>'
+    return f'<{prefix}c {attributes} t="inlineStr">{text}</{prefix}c>'.encode()
 
 
 def _insertion_edits(sheet: BuyerSheet, added: Mapping[int, list[tuple[int, bytes]]]) -> list[ByteEdit]:
     """Return the edits that insert missing cells in column order, adding rows in order where needed."""
     edits: list[ByteEdit] = []
+    tag = f"{sheet.prefix}row".encode()
     for row, cells in added.items():
         existing = sheet.rows.get(row)
         if existing is None:
@@ -232,11 +288,11 @@ def _insertion_edits(sheet: BuyerSheet, added: Mapping[int, list[tuple[int, byte
                 (later_row.start for number, later_row in sheet.rows.items() if number > row), default=sheet.data_end
             )
             xml = b"".join(xml for _, xml in cells)
-            edits.append(ByteEdit(after, after, b'<row r="%d">%s</row>' % (row, xml)))
+            edits.append(ByteEdit(after, after, b'<%s r="%d">%s</%s>' % (tag, row, xml, tag)))
         elif existing.content_start < 0:
             head = sheet.content[existing.start : existing.end].removesuffix(b"/>")
             xml = b"".join(xml for _, xml in cells)
-            edits.append(ByteEdit(existing.start, existing.end, head + b">" + xml + b"</row>"))
+            edits.append(ByteEdit(existing.start, existing.end, b"%s>%s</%s>" % (head, xml, tag)))
         else:
             for column, xml in cells:
                 later = [cell.start for other_column, cell in existing.cells.items() if other_column > column]
