@@ -276,6 +276,7 @@ def _leaf_field_paths(model: Any, path: str = "") -> list[str]:
             "tender",
             "tender_sections",
             "tender_marks",
+            "tender_schedule",
             "handover",
             "configuration",
         ):

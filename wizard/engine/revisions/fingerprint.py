@@ -21,6 +21,7 @@ UNCOVERED_FIELDS = (
     "tender",
     "tender_sections",
     "tender_marks",
+    "tender_schedule",
     "handover",
     "inventory",
     "options",

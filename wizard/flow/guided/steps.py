@@ -328,6 +328,7 @@ WIZARD_STEPS: tuple[WizardStep, ...] = (
             "tender",
             "tender_sections",
             "tender_marks",
+            "tender_schedule",
             "handover",
         ),
         _offer_summary,

@@ -21,6 +21,7 @@ from wizard.model.inputs.offer_terms import (
     SentPosition,
     SizedEdit,
 )
+from wizard.model.inputs.price_schedule import NO_CHOICES
 from wizard.model.inputs.project import Project, Revision
 from wizard.model.inputs.vm_aliases import imported_names, row_names, vm_aliases, with_vm_aliases
 from wizard.model.results.assessment import Assessment
@@ -70,6 +71,7 @@ def requirements_only(project: Project) -> Project:
             "tender": (),
             "tender_sections": (),
             "tender_marks": {},
+            "tender_schedule": NO_CHOICES,
             "handover": {},
             "revisions": (),
             "next_revision": None,

@@ -14,6 +14,7 @@ _NO_EFFECT_ON_HARDWARE = frozenset(
         "tender",
         "tender_sections",
         "tender_marks",
+        "tender_schedule",
         "survey",
         "unknown",
         "handover",

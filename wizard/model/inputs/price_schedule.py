@@ -1,0 +1,58 @@
+"""What a project stores about a buyer's price schedule. It holds no prices: those stay with the items of the bid."""
+
+from __future__ import annotations
+
+from operator import not_
+from typing import Annotated, Literal
+
+from pydantic import Field
+
+from wizard.model.inputs.tender import MAX_ANSWERS, MAX_REQUIREMENT_LENGTH
+from wizard.model.values.input_model import InputModel
+
+ScheduleField = Literal[
+    "position", "description", "quantity", "unit", "term", "unit_price", "one_off", "yearly", "monthly", "amount"
+]
+"""The possible meanings of a column of a price schedule."""
+NoPrice = Literal["no-charge", "empty"]
+BlockKey = Annotated[str, Field(min_length=1, max_length=1000)]
+_Heading = Annotated[str, Field(max_length=1000)]
+
+
+class ScheduleEntry(InputModel):
+    """The bidder's decisions on one position of the buyer's price schedule."""
+
+    sheet: Annotated[str, Field(max_length=200)] = ""
+    """The sheet of the position."""
+    row: Annotated[int, Field(ge=1)]
+    """Its row. If the buyer amends the file, the entry moves to the row with the same text."""
+    number: Annotated[str, Field(max_length=MAX_REQUIREMENT_LENGTH)] = ""
+    """The buyer's number, which tells apart positions with the same text."""
+    text: Annotated[str, Field(max_length=MAX_REQUIREMENT_LENGTH)]
+    """The buyer's description."""
+    blocks: Annotated[tuple[BlockKey, ...], Field(max_length=MAX_ANSWERS, exclude_if=not_)] = ()
+    """The blocks of the bid that it includes, such as ``nodes``, ``switches`` or the ID of a custom item."""
+    unit_of: BlockKey | None = None
+    """For an option: the block of which it costs one unit."""
+    no_price: NoPrice | None = None
+    """Whether the position is offered at ``no-charge``, or stays ``empty``."""
+    divides: Annotated[str, Field(max_length=200)] | None = None
+    """Set by the program: the difference in quantity that the bidder has accepted. Another difference asks again."""
+
+
+class ScheduleChoices(InputModel):
+    """How the bid goes into a buyer's price schedule."""
+
+    entries: Annotated[tuple[ScheduleEntry, ...], Field(max_length=MAX_ANSWERS, exclude_if=not_)] = ()
+    """The positions on which the bidder has decided."""
+    unassigned: Annotated[tuple[BlockKey, ...], Field(max_length=MAX_ANSWERS, exclude_if=not_)] = ()
+    """The blocks that the bidder has taken out of a position, so that they are not proposed again."""
+    confirmed: bool = Field(default=False, exclude_if=not_)
+    """Whether a final bid gets the filled schedule."""
+    by_hand: bool = Field(default=False, exclude_if=not_)
+    """Whether the bidder fills in the schedule without Rackwright."""
+    columns: dict[_Heading, _Heading] = Field(default_factory=dict, max_length=MAX_ANSWERS, exclude_if=not_)
+    """The heading of each corrected column, by ``SHEET/FIELD``."""
+
+
+NO_CHOICES = ScheduleChoices()
