@@ -54,6 +54,8 @@ class RawTable:
     """The lines of text outside the table, such as a title above its header."""
     number_formats: tuple[tuple[int, str], ...] = ()
     """The number formats of a workbook that may show a currency, each with its column."""
+    first_row: int = 1
+    """The number of the first row in the file that is not empty."""
 
 
 @dataclass(frozen=True)
@@ -92,8 +94,8 @@ def build_table(name: str, rows: Iterable[tuple[int, list[Cell]]]) -> RawTable:
     kept = [(number, row) for number, row in rows if any(row) or row.count("") < len(row)]
     if not kept:
         return RawTable(name, (), ())
-    _, header = kept[0]
-    return RawTable(name, tuple(str(cell) for cell in header), tuple(kept[1:]))
+    first_row, header = kept[0]
+    return RawTable(name, tuple(str(cell) for cell in header), tuple(kept[1:]), first_row=first_row)
 
 
 def hash_files(paths: Iterable[Path]) -> str:

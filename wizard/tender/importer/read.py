@@ -46,12 +46,34 @@ def read_requirements(path: Path, overrides: Mapping[str, str] | None = None) ->
     """
     _, requirements = open_requirements(path, overrides)
     if requirements is None:
-        raise FileFault(path.name, [Text("no requirements column was found; specify it with --map text=HEADING")])
+        raise missing_list_fault(path)
     return requirements
 
 
-def open_requirements(path: Path, overrides: Mapping[str, str] | None = None) -> ReadResult:
+def missing_list_fault(path: Path) -> FileFault:
+    return FileFault(path.name, [Text("no requirements column was found; specify it with --map text=HEADING")])
+
+
+def file_sheets(path: Path) -> list[RawTable]:
+    """Return the sheets of a workbook, or the table of a CSV file. Other files have none.
+
+    Raises
+    ------
+    FileFault
+        If the file cannot be read.
+    """
+    kind = file_kind(path)
+    if kind == "workbook" and not is_word_document(path) and path.suffix.casefold() not in _OTHER_DOCUMENTS:
+        return list(tables.read_workbook(path, tables.ANY_SHEET).tables.values())
+    return [tables.read_csv(path, "")] if kind == "csv" and path.suffix.casefold() == ".csv" else []
+
+
+def open_requirements(
+    path: Path, overrides: Mapping[str, str] | None = None, sheets: Sequence[RawTable] = ()
+) -> ReadResult:
     """Return the column mapping of each sheet and, if one is sufficient, the list itself.
+
+    ``sheets`` is the result of :func:`file_sheets`, if that is already known.
 
     Raises
     ------
@@ -73,7 +95,7 @@ def open_requirements(path: Path, overrides: Mapping[str, str] | None = None) ->
     if kind != "workbook":
         require_known_fields(path.name, (), overrides)
         return _read_text_file(path, overrides)
-    sheets = tables.read_workbook(path, tables.ANY_SHEET).tables.values()
+    sheets = sheets or file_sheets(path)
     require_known_fields(path.name, [sheet.name for sheet in sheets], overrides)
     summaries, listed = _read_sheets(path.name, sheets, overrides)
     return summaries, listed.unfillable() if listed and head.startswith(MAGIC) else listed

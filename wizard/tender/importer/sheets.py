@@ -82,7 +82,8 @@ def combine_sheets(results: Sequence[SheetResult]) -> ReadResult:
     lists = {index: listed for index, listed in tables.items() if _is_list(results[index], listed)}
     is_any_left_out = any(result.is_chosen and result.listed is None for result in results)
     if tables and not lists and not is_any_left_out:
-        lists = dict([max(tables.items(), key=lambda entry: len(entry[1].requirements))])
+        longest = max(tables, key=lambda index: len(tables[index].requirements))
+        lists = {longest: replace(tables[longest], is_guessed=not results[longest].overrides)}
     summaries = tuple(
         _unmapped(result.summary) if index in tables.keys() - lists.keys() else result.summary
         for index, result in enumerate(results)

@@ -53,7 +53,7 @@ def read_table(
     body, header = split_header(table, overrides)
     parsed = _parse_list(file, body, header, overrides) if _has_requirements(body, header) else None
     if parsed is None:
-        shown = body if header.mapped_count else _start_at_fullest_row(table)
+        shown = body if header.mapped_count else start_at_fullest_row(table)
         return _summarise_columns(shown, header, header.columns, overrides), None
     preview_rows = {requirement.row for requirement in parsed.requirements[:_PREVIEW_ROWS]}
     body = replace(body, rows=tuple(row for row in body.rows if row[0] in preview_rows))
@@ -74,7 +74,7 @@ def _has_requirements(body: RawTable, header: RequirementHeader) -> bool:
     return "text" in header.columns and not is_title
 
 
-def _start_at_fullest_row(table: RawTable) -> RawTable:
+def start_at_fullest_row(table: RawTable) -> RawTable:
     """Use the fullest row as the header, so that the user can pick columns if no heading is known."""
     rows = [table.header, *(cells_as_text(cells) for _, cells in table.rows[:_HEADER_SEARCH_ROWS])]
     index = max(range(len(rows)), key=lambda index: len(non_empty_texts(rows[index])))

@@ -1,0 +1,84 @@
+"""The cells of a file that may hold a price schedule: their values and formulas, and which of them can be written."""
+
+from __future__ import annotations
+
+import zipfile
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass, field
+from pathlib import Path
+
+from wizard.importers.files.tables import Cell, RawTable
+from wizard.model.values.faults import with_fault_source
+from wizard.tender.buyer_files.calculator import BuyerFormulas, CellId
+from wizard.tender.buyer_files.formulas import CellPosition, find_stale_formulas, referenced_ranges, sheet_formulas
+from wizard.tender.buyer_files.sheet_xml import BuyerSheet, unfillable_file_fault
+from wizard.tender.buyer_files.workbook_metadata import WORKBOOK_PART, defined_names
+from wizard.tender.buyer_files.workbook_writer import locked_styles, read_sheets, refusal_reason
+from wizard.tender.importer.schedule_columns import sheet_rows
+
+
+@dataclass(frozen=True, slots=True)
+class FileCells:
+    """A file's cells. A CSV file has no ``sheets``, and so no formulas, locks or merged cells."""
+
+    book: BuyerFormulas
+    sheets: Mapping[str, BuyerSheet] = field(default_factory=dict)
+    """By case-folded name."""
+    locked: Sequence[bool] = ()
+
+    def can_write(self, cell: CellId) -> bool:
+        sheet = self.sheets.get(cell.sheet)
+        return sheet is None or refusal_reason(sheet, self.locked, cell.row, cell.column) is None
+
+    def reads_any(self, formula: CellId, cells: Iterable[CellId]) -> bool:
+        """Return whether a formula refers to one of some cells on its sheet. One that cannot be resolved may do so."""
+        ranges = referenced_ranges(self.book.formulas[formula], formula.sheet, self.book.names)
+        if ranges is None:
+            return True
+        positions = [(cell.row, cell.column) for cell in cells]
+        return any(area.sheet == formula.sheet and area.contains(position) for area in ranges for position in positions)
+
+    def dependents(self, cells: Iterable[CellId]) -> frozenset[CellId]:
+        """Return the formulas that depend on some cells."""
+        changed: dict[str, list[CellPosition]] = {}
+        for cell in cells:
+            changed.setdefault(cell.sheet, []).append((cell.row, cell.column))
+        stale = find_stale_formulas(self.sheets, self.book.names, changed)
+        return frozenset(CellId(sheet, *position) for sheet, positions in stale.items() for position in positions)
+
+
+def is_open_workbook(path: Path) -> bool:
+    """Return whether a file is a workbook whose XML can be edited, unlike an .xls, .xlsb or .ods file."""
+    if not zipfile.is_zipfile(path):
+        return False
+    with zipfile.ZipFile(path) as package:
+        return WORKBOOK_PART in package.namelist()
+
+
+def read_cells(path: Path, tables: Sequence[RawTable]) -> FileCells:
+    """Return the cells of a file whose values have been read as ``tables``.
+
+    Raises
+    ------
+    FileFault
+        If the workbook is damaged.
+    """
+    values: dict[CellId, Cell] = {}
+    for table in tables:
+        name = table.name.casefold()
+        for row, cells in sheet_rows(table):
+            values.update((CellId(name, row, column), cell) for column, cell in enumerate(cells) if cell != "")
+    if not is_open_workbook(path):
+        return FileCells(BuyerFormulas(values, {}, {}))
+    with with_fault_source(path.name):
+        try:
+            with zipfile.ZipFile(path) as package:
+                sheets = {name.casefold(): sheet for name, sheet in read_sheets(package).items()}
+                names = defined_names(package)
+                locked = locked_styles(package)
+        except (zipfile.BadZipFile, KeyError) as error:
+            raise unfillable_file_fault() from error
+    formulas = {
+        CellId(name, *position): text for name, sheet in sheets.items() for position, _, text in sheet_formulas(sheet)
+    }
+    return FileCells(BuyerFormulas(values, formulas, names), sheets, locked)

@@ -1,0 +1,114 @@
+"""A price schedule as the buyer wrote it: its positions, their price cells, and what its formulas make of them."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from fractions import Fraction
+from pathlib import Path
+from typing import Literal, NamedTuple
+
+from wizard.model.imported.column_meanings import TableInterpretation
+from wizard.model.inputs.tender import SHEET_SEPARATOR
+from wizard.model.values.text import Text
+from wizard.tender.buyer_files.calculator import Amount, BuyerFormulas, Calculator, CellId
+from wizard.tender.importer.schedule_columns import Period
+
+BuyerUnit = Literal["piece", "lump", "day", "hour", "month", "year", "node-month", "node-year"]
+
+
+class PriceCell(NamedTuple):
+    """An empty cell for a price."""
+
+    cell: CellId
+    period: Period
+    is_amount: bool
+    """Whether its heading asks for the price of the whole quantity."""
+    factor: Fraction = Fraction(1)
+    """What the buyer's total multiplies it by."""
+
+
+@dataclass(frozen=True, slots=True)
+class Position:
+    """A row that the bidder has to price."""
+
+    sheet: str
+    row: int
+    number: str
+    text: str
+    quantity: Fraction | None
+    unit_words: str
+    unit: BuyerUnit
+    cells: tuple[PriceCell, ...]
+    heading: str = ""
+    """The title of its section."""
+    is_option: bool = False
+    """Whether the buyer's total leaves it out."""
+    amount_cell: CellId | None = None
+    """The cell of its row that has its whole amount, with the buyer's rounding."""
+    names_sheet: bool = False
+    """Whether another sheet has a position with the same number."""
+
+    @property
+    def key(self) -> tuple[str, int]:
+        return self.sheet, self.row
+
+    @property
+    def short_name(self) -> str:
+        """The buyer's number, or else the row."""
+        return self.number or str(self.row)
+
+    @property
+    def full_names(self) -> tuple[str, str]:
+        """The sheet with the number, and with the first price cell, which no other position has."""
+        prefix = f"{self.sheet}{SHEET_SEPARATOR}" if self.sheet else ""
+        return prefix + self.short_name, prefix + self.cells[0].cell.name
+
+    @property
+    def name(self) -> str:
+        """The number, after the sheet if it is ambiguous."""
+        return self.full_names[0] if self.names_sheet else self.short_name
+
+
+@dataclass(frozen=True, slots=True)
+class FormCalculation:
+    """The buyer's formulas, and ours for the amounts and totals that have none."""
+
+    book: BuyerFormulas
+    implied: Mapping[CellId, str] = field(default_factory=dict)
+    affected: frozenset[CellId] = frozenset()
+    """The buyer's formulas that depend on a price."""
+
+    def with_prices(self, prices: Mapping[CellId, Amount | None]) -> Calculator:
+        return Calculator(self.book, prices, self.implied, self.affected)
+
+
+@dataclass(frozen=True, slots=True)
+class ScheduleForm:
+    """The price schedule of one file. It has no positions if none was found."""
+
+    path: Path
+    columns: Mapping[str, str]
+    """The corrected columns that it was read with."""
+    tables: tuple[TableInterpretation, ...]
+    """The columns of each sheet of the file."""
+    calculation: FormCalculation
+    positions: tuple[Position, ...] = ()
+    refusals: Mapping[str, Text] = field(default_factory=dict)
+    """The sheets that stay empty, each with the reason."""
+    remaining: tuple[str, ...] = ()
+    """The labels of the fields that the bidder fills in."""
+    currency: str | None = None
+    """The currency that its headings name."""
+    sheet_names: Mapping[str, str] = field(default_factory=dict)
+    """The name of each sheet of the file, by its case-folded name."""
+
+    @property
+    def sheets(self) -> tuple[str, ...]:
+        """The sheets that belong to the schedule."""
+        return tuple(dict.fromkeys((*(position.sheet for position in self.positions), *self.refusals)))
+
+    @property
+    def is_fillable(self) -> bool:
+        """Whether any position can be filled in."""
+        return any(position.sheet not in self.refusals for position in self.positions)

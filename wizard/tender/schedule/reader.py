@@ -1,0 +1,182 @@
+"""Read the price schedule in a buyer's workbook or CSV file."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from dataclasses import replace
+from pathlib import Path
+from typing import Final
+
+from wizard.importers.columns.amounts import named_currency
+from wizard.importers.files.file_kind import file_kind
+from wizard.importers.files.tables import RawTable
+from wizard.model.imported.column_meanings import (
+    REASON_HEADING,
+    REASON_USER_CHOICE,
+    ColumnCertainty,
+    ColumnMeaning,
+    TableInterpretation,
+    cells_as_text,
+)
+from wizard.model.inputs.tender import SHEET_SEPARATOR
+from wizard.model.values.text import Text
+from wizard.tender.buyer_files.calculator import BuyerFormulas
+from wizard.tender.importer.schedule_columns import (
+    MAX_ROWS,
+    ScheduleTable,
+    cell_words,
+    find_schedule_tables,
+    sheet_rows,
+)
+from wizard.tender.importer.table import start_at_fullest_row
+from wizard.tender.schedule.cells import FileCells, is_open_workbook, read_cells
+from wizard.tender.schedule.factors import FactorFinder, implied_formulas
+from wizard.tender.schedule.form import FormCalculation, Position, ScheduleForm
+from wizard.tender.schedule.rows import RowReader, TableRows
+
+_PREVIEW_ROWS: Final = 3
+_MAX_FIELD_LABEL: Final = 60
+_NO_FORMULAS: Final = FormCalculation(BuyerFormulas({}, {}, {}))
+
+
+def read_schedule(
+    path: Path, sheets: Sequence[RawTable], columns: Mapping[str, str], lists: Collection[str] = ()
+) -> ScheduleForm:
+    """Read a file's price schedule.
+
+    Parameters
+    ----------
+    path, sheets
+        The buyer's file, and the values of its sheets.
+    columns
+        The headings of corrected columns, by ``Sheet/field``, or by the field alone for all sheets.
+    lists
+        The sheets that hold requirements. Such a sheet is also a schedule only if it has quantities and unit prices.
+
+    Raises
+    ------
+    FileFault
+        If the file cannot be read.
+    """
+    found: dict[str, list[ScheduleTable]] = {}
+    summaries = []
+    for sheet in filter(sheet_rows, sheets):
+        overrides = _overrides_for(sheet.name, columns)
+        candidates = find_schedule_tables(sheet, overrides)
+        if sheet.name in lists and not overrides:
+            candidates = [table for table in candidates if table.has_unit_prices]
+        if candidates:
+            found[sheet.name] = candidates
+        summaries.append(_summarise(sheet, candidates, overrides))
+    form = ScheduleForm(path, columns, tuple(summaries), _NO_FORMULAS)
+    if sum(len(table.rows) for candidates in found.values() for table in candidates) > MAX_ROWS:
+        reason = Text("the schedule has more than {n:row|rows}", n=MAX_ROWS)
+        return replace(form, refusals=dict.fromkeys(found, reason))
+    return _read_form(form, sheets, found) if found else form
+
+
+def _overrides_for(sheet: str, columns: Mapping[str, str]) -> dict[str, str]:
+    overrides = {}
+    for key in sorted(columns, key=lambda key: SHEET_SEPARATOR in key):
+        name, _, field = key.rpartition(SHEET_SEPARATOR)
+        if name in ("", sheet):
+            overrides[field] = columns[key]
+    return overrides
+
+
+def _summarise(sheet: RawTable, found: Sequence[ScheduleTable], overrides: Mapping[str, str]) -> TableInterpretation:
+    if found:
+        table = found[0]
+    else:
+        shown = start_at_fullest_row(sheet)
+        headings = tuple(cell_words(shown.header, column) for column in range(len(shown.header)))
+        table = ScheduleTable(headings, {}, (), shown.rows)
+    chosen = {heading: field for field, heading in overrides.items() if heading}
+    meanings = []
+    for column, heading in enumerate(table.headings):
+        field = table.field_of(column) or chosen.get(heading)
+        if field is None:
+            meanings.append(ColumnMeaning(heading))
+        else:
+            reason = REASON_USER_CHOICE if heading in chosen else REASON_HEADING
+            meanings.append(ColumnMeaning(heading, field, reason, ColumnCertainty.CERTAIN))
+    preview = tuple(cells_as_text(cells) for _, cells in table.rows[:_PREVIEW_ROWS])
+    return TableInterpretation(sheet.name, tuple(meanings), preview)
+
+
+def _read_form(
+    form: ScheduleForm, sheets: Sequence[RawTable], found: Mapping[str, Sequence[ScheduleTable]]
+) -> ScheduleForm:
+    cells = read_cells(form.path, sheets)
+    reader = RowReader(cells)
+    read = [reader.read(sheet, table) for sheet, candidates in found.items() for table in candidates]
+    implied = implied_formulas(read, reader)
+    inputs = [price.cell for rows in read for position in rows.positions for price in position.cells]
+    calculation = FormCalculation(cells.book, implied, cells.dependents((*inputs, *implied)))
+    finder = FactorFinder(read, calculation)
+    positions = _with_sheet_names(finder.positions())
+    with_positions = {position.sheet for position in positions}
+    refusals = {sheet: reason for sheet, reason in finder.refusals.items() if sheet in with_positions}
+    refusals |= _refusals(form.path, read, with_positions)
+    filled = [rows for rows in read if rows.sheet in with_positions]
+    labels = (label for sheet in sheets if sheet.name in with_positions for label in _open_labels(sheet, cells))
+    remaining = (*labels, *(label for rows in filled for label in _open_fields(rows, reader, calculation)))
+    headings = (rows.table.headings[price.column] for rows in filled for price in rows.table.prices)
+    return replace(
+        form,
+        calculation=calculation,
+        positions=positions,
+        refusals=refusals,
+        remaining=tuple(dict.fromkeys(label.removesuffix(":").strip() for label in remaining)),
+        currency=next(filter(None, map(named_currency, headings)), None),
+        sheet_names={sheet.name.casefold(): sheet.name for sheet in sheets},
+    )
+
+
+def _refusals(path: Path, read: Sequence[TableRows], with_positions: Collection[str]) -> dict[str, Text]:
+    """Return the sheets that stay empty for another reason than their formulas."""
+    is_editable = is_open_workbook(path) or file_kind(path) != "workbook"
+    refusals = {}
+    for rows in read:
+        if rows.sheet not in with_positions:
+            if not rows.table.prices:
+                refusals[rows.sheet] = Text("it asks for prices including tax, and Rackwright fills in only net prices")
+            elif rows.has_locked_positions and not rows.priced_cells:
+                refusals[rows.sheet] = Text("its price cells are locked")
+        elif not is_editable:
+            refusals[rows.sheet] = Text("Rackwright writes only .xlsx, .xlsm and CSV files")
+        elif rows.priced_cells:
+            refusals[rows.sheet] = Text("cell {cell} already holds a price", cell=rows.priced_cells[0].name)
+    return refusals
+
+
+def _with_sheet_names(positions: Sequence[Position]) -> tuple[Position, ...]:
+    sheets_with = Counter(name for name, _ in {(position.short_name, position.sheet) for position in positions})
+    return tuple(replace(position, names_sheet=sheets_with[position.short_name] > 1) for position in positions)
+
+
+def _open_labels(sheet: RawTable, cells: FileCells) -> Iterator[str]:
+    """Yield the labels such as “Bidder:” that have nothing beside them."""
+    with_formula = {cell.row for cell in cells.book.formulas if cell.sheet == sheet.name.casefold()}
+    for number, row in sheet_rows(sheet):
+        texts = [text for column in range(len(row)) if (text := cell_words(row, column))]
+        if number not in with_formula and all(text.endswith(":") and len(text) <= _MAX_FIELD_LABEL for text in texts):
+            yield from texts
+
+
+def _open_fields(rows: TableRows, reader: RowReader, calculation: FormCalculation) -> Iterator[str]:
+    """Yield the headings of the other empty columns, and the labels of the totals that are not calculated."""
+    inputs = {price.cell for position in rows.positions for price in position.cells}
+    for column, heading in enumerate(rows.table.headings):
+        column_cells = [rows.cell(position.row, column) for position in rows.positions]
+        free = [cell for cell in column_cells if reader.is_free(cell)]
+        unfilled = [cell for cell in free if cell not in inputs and cell not in calculation.implied]
+        is_ours = rows.table.field_of(column) in ("position", "unit", "term")
+        if heading and not is_ours and 2 * len(unfilled) > len(column_cells):
+            yield heading
+    for total in rows.totals:
+        total_cells = [rows.cell(total.row, price.column) for price in rows.table.prices]
+        is_calculated = any(cell in calculation.implied or cell in calculation.book.formulas for cell in total_cells)
+        if not is_calculated and total.label:
+            yield total.label[:_MAX_FIELD_LABEL]

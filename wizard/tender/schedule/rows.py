@@ -1,0 +1,210 @@
+"""Tell the positions of a price schedule from its section titles, totals and notes."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, field, replace
+from fractions import Fraction
+from typing import Final, NamedTuple
+
+from wizard.importers.columns.amounts import parse_amount
+from wizard.importers.files.tables import Cell
+from wizard.model.inputs.tender import MAX_REQUIREMENT_LENGTH
+from wizard.model.values.numerals import parse_numbers
+from wizard.tender.buyer_files.calculator import Amount, Calculator, CellId
+from wizard.tender.buyer_files.formula_tree import UnknownFormulaError
+from wizard.tender.importer.schedule_columns import PriceColumn, ScheduleTable, cell_words, has_label
+from wizard.tender.schedule.cells import FileCells
+from wizard.tender.schedule.form import BuyerUnit, Position, PriceCell
+
+_QUANTITY: Final = re.compile(r"(?:ca\.?|approx\.?|max\.?)?\s*(\d[\d.,']{0,14})\s*(.*)")
+"""A quantity as text, such as “3 Stück” or “approx. 20”."""
+_UNITS: Final[tuple[BuyerUnit, ...]] = ("lump", "year", "month", "node-year", "node-month", "day", "hour")
+
+
+class TotalRow(NamedTuple):
+    """A row that adds up others, or that holds the tax or a discount."""
+
+    row: int
+    label: str
+
+    @property
+    def is_gross(self) -> bool:
+        return has_label(self.label, "gross") or (has_label(self.label, "tax") and not has_label(self.label, "net"))
+
+    @property
+    def has_options(self) -> bool:
+        return has_label(self.label, "option") and not has_label(self.label, "without_option")
+
+
+@dataclass
+class TableRows:
+    """What the rows of one table are."""
+
+    sheet: str
+    table: ScheduleTable
+    positions: list[Position] = field(default_factory=list)
+    totals: list[TotalRow] = field(default_factory=list)
+    terms: dict[int, Fraction] = field(default_factory=dict)
+    """The figures of the column for the term, by row."""
+    priced_cells: list[CellId] = field(default_factory=list)
+    """The price cells of items that are not empty."""
+    has_locked_positions: bool = False
+
+    def cell(self, row: int, column: int) -> CellId:
+        return CellId(self.sheet.casefold(), row, column)
+
+
+class _Row(NamedTuple):
+    position: Position
+    label: str
+    is_item: bool
+    """Whether a quantity, a unit or a formula shows that it is a position."""
+    is_total: bool
+
+
+class RowReader:
+    """Reads the tables of one file."""
+
+    def __init__(self, cells: FileCells) -> None:
+        self._cells = cells
+        self._constants = Calculator(cells.book, {}, {}, frozenset())
+
+    def is_free(self, cell: CellId) -> bool:
+        """Return whether a cell is empty and can be written. Many forms have 0 as a placeholder."""
+        value = self._cells.book.values.get(cell, "")
+        is_empty = not str(value).strip() or parse_amount(value) == 0
+        return is_empty and self._cells.can_write(cell)
+
+    def read(self, sheet: str, table: ScheduleTable) -> TableRows:
+        result = TableRows(sheet, table)
+        rows = [self._read_row(result, number, cells) for number, cells in table.rows]
+        heading = ""
+        for row, is_position in zip(rows, _find_positions(rows), strict=True):
+            position = row.position
+            if row.is_total:
+                result.totals.append(TotalRow(position.row, row.label))
+                heading = ""
+            elif not is_position:
+                heading = position.text or row.label
+            else:
+                self._add_position(result, replace(position, heading=heading))
+        return result
+
+    def _add_position(self, result: TableRows, position: Position) -> None:
+        cells = [result.cell(position.row, price.column) for price in result.table.prices]
+        typed = [cell for cell in cells if cell not in self._cells.book.formulas]
+        result.priced_cells += (cell for cell in typed if parse_amount(self._cells.book.values.get(cell, "")))
+        if position.cells:
+            result.positions.append(position)
+        elif any(cell not in self._cells.book.values for cell in typed):
+            result.has_locked_positions = True
+
+    def _read_row(self, result: TableRows, row: int, cells: Sequence[Cell]) -> _Row:
+        table = result.table
+        first_price = min((price.column for price in table.prices), default=len(cells))
+        label = " ".join(filter(None, (cell_words(cells, column) for column in range(first_price))))
+        quantity, unit_words = self._read_quantity(result, row, cells)
+        if (term := self._number_in(result, row, table.columns.get("term"))) is not None:
+            result.terms[row] = term
+        price_cells = tuple(self._price_cells(result, row))
+        columns = (result.cell(row, price.column) for price in table.prices)
+        formulas = [cell for cell in columns if cell in self._cells.book.formulas]
+        inputs = [price.cell for price in price_cells]
+        has_own_formula = bool(inputs) and any(self._cells.reads_any(formula, inputs) for formula in formulas)
+        is_counted = quantity is not None or has_label(unit_words, "unit_lump")
+        number = table.text(cells, "position")[:MAX_REQUIREMENT_LENGTH]
+        text = table.text(cells, "description")[:MAX_REQUIREMENT_LENGTH]
+        is_labelled = any(has_label(label, kind) for kind in ("total", "by_bidder")) or TotalRow(row, label).is_gross
+        is_labelled = is_labelled and not has_label(label, "option_title")
+        is_numbered_item = has_own_formula and bool(number and text)
+        is_total = not (is_counted or is_numbered_item) and (is_labelled or (bool(formulas) and not has_own_formula))
+        unit = _buyer_unit(quantity, unit_words)
+        position = Position(result.sheet, row, number, text, quantity, unit_words, unit, price_cells)
+        is_item = bool(text) and (is_counted or has_own_formula or bool(unit_words))
+        return _Row(position, label, is_item, is_total)
+
+    def _read_quantity(self, result: TableRows, row: int, cells: Sequence[Cell]) -> tuple[Fraction | None, str]:
+        table = result.table
+        unit = table.text(cells, "unit")
+        quantity = self._number_in(result, row, table.columns.get("quantity"))
+        words = table.text(cells, "quantity")
+        if quantity is not None:
+            return quantity, unit
+        match = _QUANTITY.fullmatch(words)
+        if match is None:
+            return None, unit or (words if has_label(words, "unit_lump") else "")
+        return next(iter(parse_numbers(match[1])), None), unit or match[2]
+
+    def _number_in(self, result: TableRows, row: int, column: int | None) -> Fraction | None:
+        if column is None:
+            return None
+        try:
+            value = self._constants.value(result.cell(row, column))
+        except UnknownFormulaError:
+            return None
+        if isinstance(value, str) and value.strip().isascii() and value.strip().isdigit():
+            return next(iter(parse_numbers(value)), None)
+        return value.constant if isinstance(value, Amount) else None
+
+    def _price_cells(self, result: TableRows, row: int) -> Iterator[PriceCell]:
+        """Yield the cells that take a price. An amount is one only if no unit price leads to it."""
+        prices = result.table.prices
+        for price in prices:
+            cell = result.cell(row, price.column)
+            if self.is_free(cell) and not any(
+                self.is_free(result.cell(row, part.column)) for part in parts_of(price, prices)
+            ):
+                yield PriceCell(cell, price.period, price.is_amount)
+
+
+def parts_of(amount: PriceColumn, prices: Sequence[PriceColumn]) -> list[PriceColumn]:
+    """Return the columns from which a column of amounts is calculated."""
+    if not amount.is_amount:
+        return []
+    if amount.period != "term":
+        return [price for price in prices if price.period == amount.period and not price.is_amount]
+    return [price for price in prices if price.period != "term" or not price.is_amount or price.column < amount.column]
+
+
+def _buyer_unit(quantity: Fraction | None, words: str) -> BuyerUnit:
+    if quantity is None or (quantity == 1 and not words):
+        return "lump"
+    return next((unit for unit in _UNITS if has_label(words, f"unit_{unit.replace('-', '_')}")), "piece")
+
+
+def _number_shape(number: str) -> str:
+    """Return what “1.2” and “3.10” have in common."""
+    return re.sub(r"[^\W\d]+", "A", re.sub(r"\d+", "9", number))
+
+
+def _heads(number: str, following: str) -> bool:
+    """Return whether a number is that of the following one's section, as “1” is of “1.1” and “A” of “A1”."""
+    stem = number.rstrip(".")
+    rest = following.removeprefix(stem).rstrip(".")
+    return (
+        bool(stem and rest)
+        and following.startswith(stem)
+        and not (stem[-1].isalnum() and _number_shape(stem[-1] + rest[0]) in ("9", "A"))
+    )
+
+
+def _find_positions(rows: Sequence[_Row]) -> list[bool]:
+    """Return whether each row is a position. One without a quantity or formula must be numbered like the others."""
+    items = [row for row in rows if row.is_item and not row.is_total]
+    shapes = {_number_shape(row.position.number) for row in items}
+    is_numbered = any(row.position.number and row.position.text for row in rows)
+    last_total = max((row.position.row for row in rows if row.is_total), default=None)
+    following = [row.position.number for row in rows[1:]] + [""]
+    found = []
+    for row, next_number in zip(rows, following, strict=False):
+        position = row.position
+        if row.is_item or row.is_total or not position.text or _heads(position.number, next_number):
+            found.append(row.is_item and not row.is_total)
+        elif is_numbered:
+            found.append(bool(position.number) and (not items or _number_shape(position.number) in shapes))
+        else:
+            is_above_total = last_total is None or position.row < last_total
+            found.append(not items and is_above_total and not position.text.endswith(":"))
+    return found
