@@ -1,0 +1,281 @@
+"""Calculate a schedule's unit prices from the blocks in each position, and compare its total with the bid's."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, replace
+from decimal import Decimal
+from fractions import Fraction
+from typing import Literal, NamedTuple
+
+from wizard.model.inputs.price_schedule import ScheduleChoices, ScheduleEntry
+from wizard.model.sales.offer import Offer
+from wizard.model.values.money import ZERO, to_cents
+from wizard.model.values.units import MONTHS_PER_YEAR
+from wizard.tender.buyer_files.calculator import Amount, Calculator, CellId
+from wizard.tender.buyer_files.formula_tree import UnknownFormulaError
+from wizard.tender.schedule.blocks import BidBlock, bid_blocks
+from wizard.tender.schedule.form import Position, PriceCell, ScheduleForm
+from wizard.tender.schedule.proposal import propose_positions
+from wizard.tender.schedule.quantities import (
+    MONTHS_PER_UNIT,
+    Difference,
+    find_differences,
+    one_off_cell,
+    open_months,
+    recurring_cells,
+)
+
+PositionState = Literal["priced", "no-charge", "empty", "by-hand", "open", "differs", "unpriced"]
+"""``by-hand`` is on a sheet that stays empty. ``unpriced`` has blocks, but these have no price or cost nothing."""
+OPEN_STATES: tuple[PositionState, ...] = ("open", "differs", "unpriced")
+
+
+class CellPrice(NamedTuple):
+    """The unit price for one cell, and how often the term pays it."""
+
+    cell: PriceCell
+    price: Decimal
+    payments: Fraction
+
+
+@dataclass(frozen=True, slots=True)
+class PricedPosition:
+    """A position with what the bid puts into it."""
+
+    position: Position
+    state: PositionState
+    entry: ScheduleEntry | None = None
+    blocks: tuple[BidBlock, ...] = ()
+    prices: tuple[CellPrice, ...] = ()
+    amount: Fraction = Fraction(0)
+    """What it costs over the term at the rounded unit prices."""
+    differences: tuple[Difference, ...] = ()
+    """Unless its state is ``differs``, the bidder has accepted these."""
+    has_proposal: bool = False
+    unit_of: BidBlock | None = None
+
+    @property
+    def is_open(self) -> bool:
+        return self.state in OPEN_STATES
+
+    @property
+    def counts_further_years(self) -> bool:
+        """Whether the buyer's amounts have a recurring price for less than the term."""
+        return any(price.payments != price.cell.factor for price in self.prices)
+
+
+@dataclass(frozen=True, slots=True)
+class PricedSchedule:
+    """A bid in the buyer's order. ``total``, ``unassigned_net``, ``waiting_net`` and ``rounding`` add up to the bid."""
+
+    form: ScheduleForm
+    choices: ScheduleChoices
+    offer: Offer
+    blocks: tuple[BidBlock, ...]
+    rows: tuple[PricedPosition, ...]
+    unassigned: tuple[BidBlock, ...]
+    """The blocks of the bid's total that cost something and are in no position."""
+
+    @property
+    def total(self) -> Decimal:
+        """The net total of the schedule over the term, without options."""
+        return to_cents(sum((row.amount for row in self.rows if not row.position.is_option), Fraction(0)))
+
+    @property
+    def unassigned_net(self) -> Decimal:
+        return self.net_of(self.unassigned)
+
+    @property
+    def waiting_net(self) -> Decimal:
+        """The amount of the blocks in the positions that get no price yet, or get it by hand."""
+        waiting = (row for row in self.rows if not row.prices and not row.position.is_option)
+        return self.net_of([block for row in waiting for block in row.blocks])
+
+    @property
+    def rounding(self) -> Decimal:
+        return self.offer.total_net - self.total - self.unassigned_net - self.waiting_net
+
+    def net_of(self, blocks: Sequence[BidBlock]) -> Decimal:
+        """Return what blocks cost over the term, after all discounts."""
+        return to_cents(sum((block.total(self.offer.years) for block in blocks), Fraction(0)))
+
+    @property
+    def is_confirmed(self) -> bool:
+        """Whether the bidder has confirmed the schedule, and no block has been proposed since."""
+        return self.choices.confirmed and not any(row.has_proposal for row in self.rows)
+
+    @property
+    def has_wrong_currency(self) -> bool:
+        return self.form.currency not in (None, self.offer.currency)
+
+    @property
+    def is_complete(self) -> bool:
+        """Whether every block is in a position, and no position is open."""
+        return not self.unassigned and not self.has_wrong_currency and not any(row.is_open for row in self.rows)
+
+    @property
+    def prices(self) -> dict[CellId, Decimal]:
+        """The number for each cell that gets one."""
+        if self.has_wrong_currency:
+            return {}
+        return {price.cell.cell: price.price for row in self.rows for price in row.prices}
+
+    def calculator(self) -> Calculator:
+        """Return the buyer's form with the unit prices entered."""
+        empty = {price.cell: None for row in self.rows for price in row.position.cells}
+        entered = {cell: Amount(Fraction(price)) for cell, price in self.prices.items()}
+        return self.form.calculation.with_prices({**empty, **entered})
+
+
+def match_entries(
+    entries: Sequence[ScheduleEntry], positions: Sequence[Position]
+) -> dict[tuple[str, int], ScheduleEntry]:
+    """Return each position's entry. In an amended file, an entry moves to the only position with its text."""
+    by_text = defaultdict[str, list[Position]](list)
+    for position in positions:
+        by_text[position.text].append(position)
+    matched: dict[tuple[str, int], ScheduleEntry] = {}
+    for entry in entries:
+        candidates = by_text.get(entry.text, [])
+        for field in ("sheet", "number", "row"):
+            if len(candidates) > 1:
+                candidates = [position for position in candidates if getattr(position, field) == getattr(entry, field)]
+        if len(candidates) != 1:
+            continue
+        position = candidates[0]
+        if position.key not in matched or position.key == (entry.sheet, entry.row):
+            matched[position.key] = entry
+    return matched
+
+
+def price_schedule(form: ScheduleForm, offer: Offer, choices: ScheduleChoices) -> PricedSchedule:
+    """Return the schedule for an offer in the customer's view. Blocks without a stored position get a proposed one."""
+    blocks = {block.key: block for block in bid_blocks(offer)}
+    entries = match_entries(choices.entries, form.positions)
+    assigned: dict[BidBlock, Position] = {}
+    for position in form.positions:
+        if position.key not in entries:
+            continue
+        for key in entries[position.key].blocks:
+            if key in blocks and blocks[key].is_option == position.is_option:
+                assigned.setdefault(blocks[key], position)
+    free = [block for block in blocks.values() if block not in assigned and block.key not in choices.unassigned]
+    closed = {key for key, entry in entries.items() if entry.no_price or entry.unit_of}
+    proposed = propose_positions(
+        free, [position for position in form.positions if position.key not in closed], assigned, offer.years
+    )
+    members = defaultdict[tuple[str, int], list[BidBlock]](list)
+    unassigned = []
+    for block in blocks.values():
+        if (target := assigned.get(block) or proposed.get(block.key)) is not None:
+            members[target.key].append(block)
+        elif not block.is_option and (block.total(offer.years) or block.lacks_price):
+            unassigned.append(block)
+    rows = []
+    for position in form.positions:
+        entry = entries.get(position.key)
+        contents = tuple(members.get(position.key, ()))
+        has_proposal = any(block.key in proposed for block in contents)
+        row = PricedPosition(position, "open", entry, contents, has_proposal=has_proposal)
+        rows.append(
+            replace(row, state="by-hand") if position.sheet in form.refusals else _price_row(row, blocks, offer)
+        )
+    schedule = PricedSchedule(form, choices, offer, tuple(blocks.values()), tuple(rows), tuple(unassigned))
+    calculator = schedule.calculator()
+    return replace(schedule, rows=tuple(_with_buyers_rounding(row, calculator) for row in rows))
+
+
+def _price_row(row: PricedPosition, blocks: Mapping[str, BidBlock], offer: Offer) -> PricedPosition:
+    years = offer.years
+    position = row.position
+    entry = row.entry or ScheduleEntry(row=position.row, text="")
+    if not row.blocks:
+        if entry.no_price == "no-charge":
+            zeros = tuple(CellPrice(price, ZERO, price.factor) for price in position.cells)
+            return replace(row, state="no-charge", prices=zeros)
+        return replace(row, state="empty") if entry.no_price else row
+    # A price that was entered under Prices has a date, and replaces the unit price of the block.
+    is_typed = any(item.price_date for item in offer.project.offer.positions if item.id in entry.blocks)
+    if entry.unit_of is not None and not is_typed:
+        if entry.unit_of not in blocks:
+            return replace(row, state="unpriced")
+        source = blocks[entry.unit_of]
+        item = _at_unit_price(row.blocks[0], unit_price_of(source, position, years))
+        row = replace(row, blocks=(item, *row.blocks[1:]), unit_of=source)
+    if any(block.lacks_price for block in (*row.blocks, *filter(None, [row.unit_of]))):
+        return replace(row, state="unpriced")
+    differences = tuple(find_differences(position, row.blocks, years))
+    row = replace(row, differences=differences)
+    if differences and entry.divides != difference_key(differences):
+        return replace(row, state="differs")
+    prices = _cell_prices(position, row.blocks, years)
+    if not prices or any(price.price <= 0 for price in prices):
+        return replace(row, state="unpriced")
+    amount = sum((Fraction(price.price) * price.payments for price in prices), Fraction(0))
+    return replace(row, state="priced", prices=prices, amount=amount)
+
+
+def unit_price_of(block: BidBlock, position: Position, years: int) -> Decimal:
+    """Return the price of one unit before the discounts on sums, which apply to the optional item in its turn."""
+    once = block.undiscounted("once", with_spares=False)
+    yearly = block.undiscounted("year")
+    unit = position.unit.removeprefix("node-")
+    if yearly and unit in MONTHS_PER_UNIT:
+        units = 1 if unit == position.unit else block.other_count or block.count or 1
+        return to_cents(yearly * MONTHS_PER_UNIT[unit] / MONTHS_PER_YEAR / units)
+    return to_cents((once + years * yearly) / (block.count or 1))
+
+
+def _at_unit_price(item: BidBlock, price: Decimal) -> BidBlock:
+    """Return an option's item at today's unit price; the project gets that when the bid is written."""
+    line = item.lines[0]
+    if price == line.unit_net or not line.unit_net:
+        return item
+    current = replace(line, unit_net=price, net=to_cents(price * line.quantity))
+    return replace(item, lines=(current,), once=item.once * Fraction(price) / Fraction(line.unit_net))
+
+
+def difference_key(differences: Sequence[Difference]) -> str:
+    """Return what a project stores when the bidder accepts some differences."""
+    return "; ".join(difference.key for difference in differences)
+
+
+def _cell_prices(position: Position, blocks: Sequence[BidBlock], years: int) -> tuple[CellPrice, ...]:
+    """Divide the one-off and the yearly amounts among their cells. A cell without such a cost stays empty."""
+    once = sum((block.once for block in blocks), Fraction(0))
+    recurring = sum((block.yearly * years for block in blocks), Fraction(0))
+    shares = defaultdict[tuple[PriceCell, ...], Fraction](Fraction)
+    shares[(one_off_cell(position),)] += once
+    shares[tuple(recurring_cells(position))] += recurring
+    prices: dict[CellId, CellPrice] = {}
+    for cells, amount in shares.items():
+        if not amount:
+            continue
+        is_recurring = bool(recurring) and list(cells) == recurring_cells(position)
+        payments = [_payments(position, price, years) if is_recurring else price.factor for price in cells]
+        unit_price = to_cents(amount / sum(payments))
+        for price, count in zip(cells, payments, strict=True):
+            # Without a column for one-off costs, the first year has both.
+            earlier = prices[price.cell].price if price.cell in prices else ZERO
+            prices[price.cell] = CellPrice(price, earlier + unit_price, count)
+    return tuple(sorted(prices.values(), key=lambda price: price.cell.cell))
+
+
+def _payments(position: Position, price: PriceCell, years: int) -> Fraction:
+    """Return how often a recurring price is paid, also if the buyer's total counts only one year or month of it."""
+    months = open_months(position, price)
+    return price.factor if months is None else price.factor * years * MONTHS_PER_YEAR / months
+
+
+def _with_buyers_rounding(row: PricedPosition, calculator: Calculator) -> PricedPosition:
+    """Return a row with the amount that the buyer's formula gives, which may be rounded to whole units."""
+    cell = row.position.amount_cell
+    if row.state != "priced" or cell is None or row.counts_further_years:
+        return row
+    try:
+        amount = calculator.value(cell)
+    except UnknownFormulaError:
+        return row
+    return replace(row, amount=amount.constant) if isinstance(amount, Amount) and amount.constant else row
