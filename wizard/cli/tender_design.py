@@ -8,10 +8,12 @@ import sys
 from collections.abc import Callable, Iterator, Sequence
 from typing import Final, get_args
 
+from wizard.cli.tender_schedule import CONFIRM_PRICES, has_schedule_choices, with_schedule_choices
 from wizard.flow.export_options import Order
 from wizard.flow.sizing import Sizer
 from wizard.model.inputs.project import Project
 from wizard.model.inputs.tender import SHEET_SEPARATOR, Answer, MarkClass, Requirement, RequirementList, StatedScope
+from wizard.model.sales.offer import Offer
 from wizard.model.values.faults import InputFault
 from wizard.model.values.text import Language, Text
 from wizard.persistence.projects import write_project
@@ -32,6 +34,7 @@ from wizard.tender.listed_vms import VmSheets, ask_for_vms
 from wizard.tender.marks import choose_mark_class, mark_questions, normalise_mark, open_mark_questions
 from wizard.tender.parsing.items import requested_items
 from wizard.tender.parsing.rows import parse_requirement_row
+from wizard.tender.schedule.choices import change_choices, with_items_of
 from wizard.tender.sections import (
     MACHINE_LABELS,
     UnclearSection,
@@ -40,7 +43,7 @@ from wizard.tender.sections import (
     describe_section,
     find_sections,
 )
-from wizard.tender.service import BidDraft, TenderService, usual_particulars, with_answers_of
+from wizard.tender.service import BidDraft, OpenedRequirementList, TenderService, usual_particulars, with_answers_of
 
 _ALL: Final = "all"
 _PLAIN_HEADING: Final = re.compile(r"\w[\w .,:'()/&+-]{0,59}")
@@ -50,37 +53,50 @@ _PLAIN_HEADING: Final = re.compile(r"\w[\w .,:'()/&+-]{0,59}")
 def prepare_project(
     project: Project,
     requirement_list: RequirementList,
-    vm_sheets: VmSheets | None,
+    opened: OpenedRequirementList,
     sizer: Sizer,
     options: argparse.Namespace,
     locale: Language,
 ) -> Project:
     """Return the project to bid with. The bidder's decisions are saved in its file, but not the fitted pins."""
     is_saved = any((options.scope, options.confirm, options.section, options.marks, options.copy_figure, options.item))
+    form = opened.schedule
+    columns = project.tender_schedule.columns if form is None else dict(form.columns)
+    is_saved = is_saved or has_schedule_choices(options) or columns != project.tender_schedule.columns
     version = file_version(options.project)
     if is_saved and options.project.suffix.casefold() == ".pdf":
         raise InputFault(
             Text(
-                "--class, --confirm, --copy-figure, --item, --scope and --section write to the project file: "
+                "your decisions, such as --confirm or --assign, are written to the project file: "
                 "open the PDF in the wizard and save its project first"
             )
         )
-    confirmed = _rows_to_confirm(project, requirement_list, options.confirm)
+    confirmed = _rows_to_confirm(
+        project, requirement_list, [name for name in options.confirm if name != CONFIRM_PRICES]
+    )
     decided = _with_scopes(_with_machines(project, requirement_list, options.section), requirement_list, options.scope)
     decided = _with_marks(decided, requirement_list, options.marks)
+    if columns != project.tender_schedule.columns:
+        decided = change_choices(decided, columns=columns)
+    vm_sheets = opened.vm_sheets
     lacks_vms = vm_sheets is not None and not project.workload.groups
     if vm_sheets is not None and lacks_vms:
         decided = _with_listed_vms(decided, vm_sheets, options, locale)
     decided = _with_item_choices(decided, requirement_list, sizer, options)
     bid = _fit_and_report(decided, requirement_list, sizer, options, locale, proposes=options.fit or not lacks_vms)
+    service = TenderService(sizer.size)
+    order = Order(brand=options.brand, plain=options.plain)
+
+    def offer_of(current: Project) -> Offer:
+        return service.draft_answers(current, requirement_list, options.on, order).offer
+
+    if form is not None:
+        bid = with_schedule_choices(bid, form, offer_of, options)
     if confirmed or options.copy_figure:
-        service = TenderService(sizer.size)
-        draft = service.draft_answers(
-            bid, requirement_list, options.on, Order(brand=options.brand, plain=options.plain)
-        )
+        draft = service.draft_answers(bid, requirement_list, options.on, order)
         bid = confirm_answers(bid, confirmed, draft.hardware, draft.proofs)
         bid = _with_copies(bid, requirement_list, service.refresh_answers(bid, draft), options.copy_figure)
-    if is_saved and (answered := with_answers_of(bid, project)) != project:
+    if is_saved and (answered := with_items_of(bid, with_answers_of(bid, project))) != project:
         write_project(answered, options.project, version)
     return bid
 

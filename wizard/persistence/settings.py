@@ -100,13 +100,22 @@ class Settings(BaseModel):
 
     tender_lists: tuple[tuple[str, str], ...] = ()
     """The paths of a project and of its buyer's list, most recent first."""
+    tender_schedules: tuple[tuple[str, str], ...] = ()
+    """The same for a price schedule that has a file of its own."""
 
-    def with_tender_list(self, project: Path, requirements: Path) -> Settings:
-        """Return settings that remember a project's list."""
+    def with_tender_list(self, project: Path, requirements: Path, schedule: Path | None = None) -> Settings:
+        """Return settings that remember a project's list and price schedule."""
         name = str(project.absolute())
         others = [pair for pair in self.tender_lists if pair[0] != name]
         lists = ((name, str(requirements.absolute())), *others)
-        return self.model_copy(update={"tender_lists": lists[:MAX_SAVED_MAPPINGS]})
+        schedules = [pair for pair in self.tender_schedules if pair[0] != name]
+        if schedule is not None:
+            schedules.insert(0, (name, str(schedule.absolute())))
+        changes = {
+            "tender_lists": lists[:MAX_SAVED_MAPPINGS],
+            "tender_schedules": tuple(schedules[:MAX_SAVED_MAPPINGS]),
+        }
+        return self.model_copy(update=changes)
 
     def with_mapping(self, mapping: PriceMapping | RequirementMapping | MachineMapping) -> Settings:
         """Return settings with this mapping saved, replacing one of the same kind with the same headings."""

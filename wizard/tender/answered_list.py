@@ -23,7 +23,7 @@ from wizard.model.values.text import Language, Text
 from wizard.tender.answers import ANSWER_STATUS_LABELS
 from wizard.tender.buyer_files.csv_writer import fill_csv
 from wizard.tender.buyer_files.sheet_xml import CELL_REFERENCE, column_number
-from wizard.tender.buyer_files.workbook_writer import FilledFile, fill_workbook, read_dropdown_lists
+from wizard.tender.buyer_files.workbook_writer import FilledFile, SheetNumbers, fill_workbook, read_dropdown_lists
 from wizard.tender.importer.answers import parse_choices
 from wizard.tender.parsing.rows import parse_requirement_row
 
@@ -36,9 +36,13 @@ _AllowedValues = tuple[str, ...]
 
 
 def fill_requirement_list(
-    path: Path, requirement_list: RequirementList, answers: tuple[Answer, ...], language: Language
+    path: Path,
+    requirement_list: RequirementList | None,
+    answers: tuple[Answer, ...],
+    language: Language,
+    numbers: Mapping[str, SheetNumbers] | None = None,
 ) -> FilledFile:
-    """Return the buyer's file with the answers filled in on every sheet that has columns for them.
+    """Return the buyer's file with the answers on every sheet that has columns for them, and a schedule's numbers.
 
     Raises
     ------
@@ -50,7 +54,8 @@ def fill_requirement_list(
     cells: dict[str, dict[tuple[int, int], str]] = {}
     refused: list[Text] = []
     with with_fault_source(path.name):
-        for sheet in (sheet for sheet in requirement_list.sheets if sheet.is_fillable):
+        sheets = () if requirement_list is None else requirement_list.sheets
+        for sheet in (sheet for sheet in sheets if sheet.is_fillable):
             validations = _CellValidations(path, content, sheet) if is_workbook else None
             texts = cells[sheet.sheet] = {}
             for answer in answers_on([sheet], answers):
@@ -63,10 +68,13 @@ def fill_requirement_list(
                     else:
                         texts[answer.requirement.row, column] = text
         if is_workbook:
-            filled = fill_workbook(content, cells)
+            filled = fill_workbook(content, cells, numbers)
         else:
             delimiter, _ = csvtext.detect_delimiter(csvtext.decode_text(content))
-            filled = fill_csv(content, delimiter, cells.get(requirement_list.sheet, {}))
+            mark = "." if delimiter == "," else language.usage.decimal
+            prices = numbers[""].cells if numbers else {}
+            fields = {position: f"{price:f}".replace(".", mark) for position, price in prices.items()}
+            filled = fill_csv(content, delimiter, {**cells.get("", {}), **fields})
     filled.refused += refused
     return filled
 
@@ -127,7 +135,7 @@ class _CellValidations:
         if table is None:
             return None
         ((top, left, bottom, right),) = _parse_ranges(reference["area"].replace("$", ""))
-        header_row: tuple[int, list[tables.Cell]] = (table.rows[0][0] - 1 if table.rows else top, list(table.header))
+        header_row: tuple[int, list[tables.Cell]] = (table.first_row, list(table.header))
         values = (
             str(cell).strip()
             for row, cells in (header_row, *table.rows)

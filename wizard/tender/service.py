@@ -24,6 +24,8 @@ if TYPE_CHECKING:
     from wizard.model.values.text import Language
     from wizard.tender.bid_files import BidBundle
     from wizard.tender.listed_vms import VmSheets
+    from wizard.tender.schedule.form import ScheduleForm
+    from wizard.tender.schedule.use import Unconfirmed
 
 
 @dataclass(frozen=True, slots=True)
@@ -39,6 +41,21 @@ class OpenedRequirementList:
     """The same from the mappings that were saved for these headings."""
     is_pasted: bool = False
     vm_sheets: VmSheets | None = None
+    schedule: ScheduleForm | None = None
+    """The price schedule in this file or in another; it has no sheets if none was found."""
+
+    @property
+    def schedule_path(self) -> Path | None:
+        """The file of the price schedule, if that is not this one."""
+        return None if self.schedule is None or self.schedule.path == self.path else self.schedule.path
+
+    @property
+    def has_requirements(self) -> bool:
+        return self.requirement_list is not None and bool(self.requirement_list.all_requirements)
+
+    @property
+    def has_only_schedule(self) -> bool:
+        return self.requirement_list is not None and not self.has_requirements
 
     @property
     def overrides(self) -> dict[str, str]:
@@ -47,7 +64,7 @@ class OpenedRequirementList:
 
     def list_on(self, table: TableInterpretation) -> RequirementList | None:
         """Return the list on a sheet, if it is answered."""
-        sheets = () if self.requirement_list is None else self.requirement_list.sheets
+        sheets = () if self.requirement_list is None or self.has_only_schedule else self.requirement_list.sheets
         return next((sheet for sheet in sheets if len(self.tables) == 1 or sheet.sheet == table.name), None)
 
     def columns_of(self, table: TableInterpretation) -> Mapping[RequirementField, str]:
@@ -111,8 +128,16 @@ class TenderService:
         self._size = size
         self._run = run
 
-    def open_list(self, path: Path, chosen: Mapping[str, str] | None = None) -> OpenedRequirementList:
-        """Open a buyer's list. The chosen columns take precedence over the mapping saved for a sheet's headings.
+    def open_list(
+        self,
+        path: Path,
+        chosen: Mapping[str, str] | None = None,
+        schedule: Path | None = None,
+        schedule_columns: Mapping[str, str] | None = None,
+    ) -> OpenedRequirementList:
+        """Open a buyer's list, and the price schedule in it or in the file ``schedule``.
+
+        The chosen columns take precedence over the mapping saved for a sheet's headings.
 
         Raises
         ------
@@ -120,19 +145,48 @@ class TenderService:
             If it cannot be read.
         """
         from wizard.persistence.tender_history import is_pasted_list
-        from wizard.tender.importer.read import open_requirements
+        from wizard.tender.importer.read import file_sheets, open_requirements
         from wizard.tender.listed_vms import find_vm_sheets
+        from wizard.tender.opening import with_schedule
 
         chosen = chosen or {}
-        tables, requirement_list = open_requirements(path)
+        sheets = file_sheets(path)
+        tables, requirement_list = open_requirements(path, sheets=sheets)
         saved = _saved_columns(tables, chosen)
         if saved or chosen:
-            tables, requirement_list = open_requirements(path, {**saved, **chosen})
+            tables, requirement_list = open_requirements(path, {**saved, **chosen}, sheets)
+        requirement_list, form = with_schedule(path, sheets, requirement_list, schedule, schedule_columns or {})
         vm_sheets = find_vm_sheets(path, requirement_list)
-        return OpenedRequirementList(path, tables, requirement_list, chosen, saved, is_pasted_list(path), vm_sheets)
+        is_pasted = is_pasted_list(path)
+        return OpenedRequirementList(path, tables, requirement_list, chosen, saved, is_pasted, vm_sheets, form)
 
-    def open_text(self, text: str) -> OpenedRequirementList:
-        """Open pasted text as a buyer's list.
+    def reopen(self, opened: OpenedRequirementList, chosen: Mapping[str, str]) -> OpenedRequirementList:
+        """Open a list again with other columns, and with the same schedule."""
+        columns = None if opened.schedule is None else opened.schedule.columns
+        return self.open_list(opened.path, chosen, opened.schedule_path, columns)
+
+    def add_file(
+        self, opened: OpenedRequirementList | None, path: Path, schedule_columns: Mapping[str, str]
+    ) -> OpenedRequirementList:
+        """Open a further file. A list replaces the open list and a schedule the open schedule, and the other stays.
+
+        Raises
+        ------
+        FileFault
+            If it cannot be read.
+        """
+        added = self.open_list(path, None, None, schedule_columns)
+        if opened is None or opened.schedule is None or added.schedule is None:
+            return added
+        if added.has_only_schedule and opened.has_requirements and path != opened.path:
+            return self.open_list(opened.path, opened.chosen, path, schedule_columns)
+        is_own_file = opened.has_only_schedule or opened.schedule_path is not None
+        if is_own_file and opened.schedule.sheets and not added.schedule.sheets:
+            return self.open_list(path, None, opened.schedule.path, schedule_columns)
+        return added
+
+    def open_text(self, text: str, opened: OpenedRequirementList | None = None) -> OpenedRequirementList:
+        """Open pasted text as a buyer's list. The schedule of ``opened`` stays if it has a file of its own.
 
         Raises
         ------
@@ -148,7 +202,8 @@ class TenderService:
             raise InputFault(Text("The clipboard holds no text. Copy the requirements first."))
         if len(text) > limits.PASTED_CHARACTERS:
             raise InputFault(Text("The text is too long: paste only the requirements."))
-        return self.open_list(store_pasted_list(text))
+        columns = {} if opened is None or opened.schedule is None else opened.schedule.columns
+        return self.add_file(opened, store_pasted_list(text), columns)
 
     def map_columns(
         self, opened: OpenedRequirementList, sheet: int, columns: Mapping[RequirementField, str]
@@ -165,14 +220,14 @@ class TenderService:
         from wizard.persistence.settings import update_settings
 
         keyed = {_field_key(opened.tables, opened.tables[sheet], field): title for field, title in columns.items()}
-        opened = self.open_list(opened.path, {**opened.chosen, **keyed})
+        opened = self.reopen(opened, {**opened.chosen, **keyed})
         table = opened.tables[sheet]
         mapping = RequirementMapping(headings=_table_headings(table), columns=dict(opened.columns_of(table)))
         if not mapping.headings or opened.list_on(table) is None:
             return opened
         update_settings(lambda settings: settings.with_mapping(mapping))
         is_shared = list(map(_table_headings, opened.tables)).count(mapping.headings) > 1
-        return self.open_list(opened.path, opened.chosen) if is_shared else opened
+        return self.reopen(opened, opened.chosen) if is_shared else opened
 
     def draft_answers(
         self, project: Project, requirement_list: RequirementList, on: date, order: Order = DEFAULT_ORDER
@@ -208,19 +263,26 @@ class TenderService:
             return apply_bidder_answers([Answer(answer.requirement, None) for answer in draft.proposed], project)
         return draft.answers(project)
 
-    def remember_list(self, project: Path, requirements: Path) -> None:
-        """Note a saved project's list in the settings; the project itself goes to other computers."""
+    def remember_list(self, project: Path, requirements: Path, schedule: Path | None = None) -> None:
+        """Note a saved project's list and schedule in the settings; the project itself goes to other computers."""
         from wizard.persistence.faults import SaveFault
         from wizard.persistence.settings import update_settings
 
         with suppress(SaveFault):
-            update_settings(lambda settings: settings.with_tender_list(project, requirements))
+            update_settings(lambda settings: settings.with_tender_list(project, requirements, schedule))
 
     def remembered_list(self, project: Path) -> Path | None:
         """Return the list that was last open with a saved project."""
         from wizard.persistence.settings import read_settings
 
         name = dict(read_settings().tender_lists).get(str(project.absolute()))
+        return None if name is None else Path(name)
+
+    def remembered_schedule(self, project: Path) -> Path | None:
+        """Return the separate price schedule that was last open with a saved project."""
+        from wizard.persistence.settings import read_settings
+
+        name = dict(read_settings().tender_schedules).get(str(project.absolute()))
         return None if name is None else Path(name)
 
     def earlier_answers(self) -> tuple[EarlierAnswer, ...]:
@@ -270,10 +332,12 @@ class TenderService:
         order: Order = DEFAULT_ORDER,
         *,
         with_annex: bool = False,
+        unconfirmed: Unconfirmed = "blocks",
     ) -> BidBundle:
         """Build the bid and its documents, in the branding and the further formats of ``order``."""
         from wizard.flow.quoting import brand_of
         from wizard.tender.bid_files import build_bid_bundle
+        from wizard.tender.schedule.use import ScheduleSource
 
         order = self._with_branding(order)
         further_kinds = tuple(kind for kind in order.kinds if kind not in BID_KINDS)
@@ -289,6 +353,7 @@ class TenderService:
             self._run,
             with_annex=with_annex,
             further_files=replace(order, kinds=further_kinds, columns=""),
+            schedule=ScheduleSource(opened.schedule_path, unconfirmed),
         )
 
     def write_bundle(
@@ -301,10 +366,9 @@ class TenderService:
 
 
 def with_answers_of(source: Project, project: Project) -> Project:
-    """Return a project with the tender answers, sections and marks of another."""
-    return project.model_copy(
-        update={"tender": source.tender, "tender_sections": source.tender_sections, "tender_marks": source.tender_marks}
-    )
+    """Return a project with the tender answers, sections, marks and price schedule of another."""
+    names = ("tender", "tender_sections", "tender_marks", "tender_schedule")
+    return project.model_copy(update={name: getattr(source, name) for name in names})
 
 
 def usual_particulars(language: str, order: Order = DEFAULT_ORDER) -> Particulars:

@@ -30,7 +30,7 @@ TaskPlace = Literal["support", "backup", "design", "prices"]
 class BidTask(NamedTuple):
     """A line of the checklist that blocks nothing."""
 
-    card: Literal["compare", "price", "files", "terms", "enclosed"]
+    card: Literal["compare", "price", "schedule", "files", "terms", "enclosed"]
     text: Text
     title: Text | None = None
     place: TaskPlace | None = None
@@ -42,6 +42,8 @@ class BidTask(NamedTuple):
         """The task as the checklist's file words it."""
         if self.card == "enclosed":
             return Text("To enclose: {name}", name=self.text)
+        if self.card == "schedule":
+            return Text("{label}: {text}", label=Text("Price schedule"), text=self.text)
         text = self.text if self.title is None else Text("{label}: {text}", label=self.title, text=self.text)
         return Text("Compare with your answers: {text}", text=text) if self.card == "compare" else text
 
