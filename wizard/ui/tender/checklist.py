@@ -22,6 +22,7 @@ from wizard.tender.answers import NO_BACKUP_SERVER
 from wizard.tender.citing import short_facts
 from wizard.tender.products import ProductName, propose_products
 from wizard.tender.row_states import row_state
+from wizard.tender.schedule.checks import schedule_blockers
 from wizard.tender.tasks import BidTask, TaskPlace
 from wizard.ui.offer.documents.confirmation import PriceConfirmation
 from wizard.ui.state.session import Session
@@ -45,6 +46,7 @@ _PLACES: Final[dict[TaskPlace, tuple[Text, StepId]]] = {
 _VENDOR_PATH: Final = "offer.vendor"
 _TERM_PATHS: Final = {"warranty": "offer.warranty", "subscription": "budget.subscription_years"}
 _MAX_MISSED_LINES: Final = 30
+_MAX_SCHEDULE_REASONS: Final = 5
 
 
 class BidChecklist(ScrollPage):
@@ -55,6 +57,7 @@ class BidChecklist(ScrollPage):
     documents_requested = Signal()
     columns_requested = Signal()
     confirmation_requested = Signal()
+    schedule_requested = Signal()
 
     def __init__(self, session: Session, advisor: DesignAdvisor) -> None:
         super().__init__()
@@ -64,6 +67,7 @@ class BidChecklist(ScrollPage):
         self.blockers = self._build_blockers()
         self.compare = LineCard(tr("Compare with your answers"), tr("not checked against your answers"))
         self.price = LineCard(tr("Check your price"), tr("only you see this; a yes adds no item"))
+        self.schedule = LineCard(tr("Price schedule"))
         self.files = LineCard(tr("Files to upload"), tr("without your own terms"))
         self.annex = QCheckBox(tr("With technical annex"))
         self.annex.setObjectName("with-annex")
@@ -78,7 +82,7 @@ class BidChecklist(ScrollPage):
         self._columns = QHBoxLayout(content)
         self._columns.setContentsMargins(0, 0, 0, 0)
         self._columns.setSpacing(10)
-        self._columns.addWidget(_stacked(self.blockers, self.compare, self.price), 1)
+        self._columns.addWidget(_stacked(self.blockers, self.compare, self.price, self.schedule), 1)
         self._columns.addWidget(self._side)
         self.setWidget(content)
 
@@ -116,7 +120,7 @@ class BidChecklist(ScrollPage):
             field.refresh()
         self._show_blockers(bid)
         tasks = () if bid.bundle is None else bid.bundle.tasks
-        for card, key in ((self.compare, "compare"), (self.price, "price")):
+        for card, key in ((self.compare, "compare"), (self.price, "price"), (self.schedule, "schedule")):
             card.show_lines([self._task_line(task) for task in tasks if task.card == key])
             card.setVisible(bool(card.lines))
         notes = [self._task_line(task) for task in tasks if task.card == "files"]
@@ -127,6 +131,11 @@ class BidChecklist(ScrollPage):
     def _show_blockers(self, bid: ShownBid) -> None:
         offer = None if bid.draft is None else bid.draft.internal
         lines = list(self._answer_blockers(bid.answers))
+        if bid.schedule is not None and (reasons := list(map(localise, schedule_blockers(bid.schedule)))):
+            action = Action(tr("Open price schedule"), "show-schedule", self.schedule_requested.emit)
+            lines.append(
+                CheckLine(tr("Complete the price schedule"), " ".join(reasons[:_MAX_SCHEDULE_REASONS]), [action])
+            )
         products: Sequence[ProductName] = ()
         if offer is None:
             action = Action(tr("Open Workload"), "open-workload", partial(self.step_requested.emit, StepId.WORKLOAD))

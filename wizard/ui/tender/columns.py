@@ -1,7 +1,8 @@
-"""The column mapping of the buyer's list, one sheet at a time, and the meaning of its marks and sections."""
+"""The column mapping of the buyer's list and price schedule, one sheet at a time."""
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Sequence
 from itertools import zip_longest
 from typing import Final
@@ -9,8 +10,10 @@ from typing import Final
 from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QDialog, QHBoxLayout, QVBoxLayout, QWidget
 
+from wizard.model.inputs.price_schedule import ScheduleField
 from wizard.model.inputs.tender import RequirementField, RequirementList
 from wizard.model.values.text import Text
+from wizard.tender.schedule.form import ScheduleForm
 from wizard.tender.service import OpenedRequirementList
 from wizard.ui.inventory.column_mapping import MappableFields
 from wizard.ui.tender.action_row import ActionRow, Prompt
@@ -32,34 +35,35 @@ _FIELD_LABELS: Final[dict[RequirementField, Text]] = {
 }
 
 
-class ColumnsDialog(QDialog):
+_SCHEDULE_LABELS: Final[dict[ScheduleField, Text]] = {
+    "description": Text("Description"),
+    "position": Text("Position number"),
+    "quantity": Text("Quantity"),
+    "unit": Text("Unit"),
+    "term": Text("Term in years or months"),
+    "unit_price": Text("Unit price"),
+    "one_off": Text("One-off price"),
+    "yearly": Text("Price per year"),
+    "monthly": Text("Price per month"),
+    "amount": Text("Amount"),
+}
+
+
+class _SheetColumnsDialog(QDialog):
     """``mapped`` carries the index of a sheet and the heading of each of its fields."""
 
     mapped = Signal(int, dict)
 
-    def __init__(self, parent: QWidget) -> None:
+    def __init__(self, parent: QWidget, fields: MappableFields, hint: str) -> None:
         super().__init__(parent)
         apply_style_sheet(self)
         self.setWindowTitle(tr("Columns and marks"))
         self.setAccessibleName(self.windowTitle())
-        self._choice_rows: list[ActionRow] = []
         self.body = self._build_frame()
-        self._opened: OpenedRequirementList | None = None
-        self.body.addWidget(self._build_sheet_row())
-        self.form = ColumnMappingForm(MappableFields(_FIELD_LABELS, numeric=("weight",)))
+        self.body.addWidget(self._build_sheet_row(hint))
+        self.form = ColumnMappingForm(fields)
         self.form.changed.connect(lambda columns: self.mapped.emit(self.sheets.currentIndex(), columns))
         self.body.addWidget(self.form)
-        # Only the bidder can confirm that a list has no classes; every requirement is then an exclusion criterion.
-        self.no_class_prompt = QWidget()
-        none_button = create_button(tr("None: every row is a must"), name="no-classes")
-        none_button.clicked.connect(lambda: self.form.assign_column("", "class"))
-        row = QHBoxLayout(self.no_class_prompt)
-        row.setContentsMargins(0, 0, 0, 0)
-        self.class_question = create_label("", "label", wrap=True)
-        row.addWidget(self.class_question, 1)
-        row.addWidget(none_button)
-        self.body.addWidget(self.no_class_prompt)
-        self.body.addStretch(1)
 
     def _build_frame(self) -> QVBoxLayout:
         content = QWidget()
@@ -79,15 +83,7 @@ class ColumnsDialog(QDialog):
         self.resize(tool.width() * 7 // 8, tool.height() * 2 // 3)
         super().open()
 
-    def show_choices(self, prompts: Sequence[Prompt]) -> None:
-        """Show the marks and sections, each with the buttons that change its meaning."""
-        while len(self._choice_rows) < len(prompts):
-            self._choice_rows.append(ActionRow())
-            self.body.insertWidget(self.body.count() - 1, self._choice_rows[-1])
-        for row, prompt in zip_longest(self._choice_rows, prompts):
-            row.show_prompt(prompt)
-
-    def _build_sheet_row(self) -> QWidget:
+    def _build_sheet_row(self, hint: str) -> QWidget:
         self._sheet_row = QWidget()
         self.sheets = ComboBox()
         self.sheets.setObjectName("tender-sheet")
@@ -97,9 +93,80 @@ class ColumnsDialog(QDialog):
         row = QHBoxLayout(self._sheet_row)
         row.setContentsMargins(0, 0, 0, 0)
         row.addWidget(self.sheets)
-        hint = tr("A sheet is answered if one of its columns is set to “Requirement”.")
         row.addWidget(create_label(hint, "caption", wrap=True), 1)
         return self._sheet_row
+
+    def select_sheet(self, index: int) -> None:
+        """Show the columns of a sheet."""
+        self.sheets.setCurrentIndex(index)
+        self.form.reset_mapping()
+        self._show_sheet()
+
+    def _show_sheet(self) -> None:
+        raise NotImplementedError
+
+
+class ScheduleColumnsDialog(_SheetColumnsDialog):
+    """The columns of the price schedule."""
+
+    def __init__(self, parent: QWidget) -> None:
+        hint = tr("A sheet is a price schedule if it has a column for the description and one for a price.")
+        super().__init__(parent, MappableFields(_SCHEDULE_LABELS, numeric=("quantity", "term")), hint)
+        self.form.hint.hide()
+        self.body.addStretch(1)
+        self._schedule: ScheduleForm | None = None
+
+    def show_schedule(self, schedule: ScheduleForm) -> None:
+        """Show a schedule. A new file starts at its first sheet with positions."""
+        is_same_file = self._schedule is not None and self._schedule.path == schedule.path
+        self._schedule = schedule
+        shown = self.sheets.currentIndex()
+        counts = Counter(position.sheet for position in schedule.positions)
+        self.sheets.clear()
+        for table in schedule.tables:
+            state = tr("{n:position|positions}", n=counts[table.name]) if table.name in counts else tr("not read")
+            self.sheets.addItem(f"{table.name} ({state})")
+        self._sheet_row.setVisible(len(schedule.tables) > 1)
+        if is_same_file and self.isVisible():
+            self.sheets.setCurrentIndex(shown)
+            self._show_sheet()
+        else:
+            self.select_sheet(next((index for index, table in enumerate(schedule.tables) if table.name in counts), 0))
+
+    def _show_sheet(self) -> None:
+        tables = () if self._schedule is None else self._schedule.tables
+        self.form.setVisible(bool(tables))
+        if tables:
+            self.form.show_table(tables[self.sheets.currentIndex()], {})
+
+
+class ColumnsDialog(_SheetColumnsDialog):
+    """The columns of the requirement list, and the meaning of its marks and sections."""
+
+    def __init__(self, parent: QWidget) -> None:
+        hint = tr("A sheet is answered if one of its columns is set to “Requirement”.")
+        super().__init__(parent, MappableFields(_FIELD_LABELS, numeric=("weight",)), hint)
+        self._choice_rows: list[ActionRow] = []
+        self._opened: OpenedRequirementList | None = None
+        # Only the bidder can confirm that a list has no classes; every requirement is then an exclusion criterion.
+        self.no_class_prompt = QWidget()
+        none_button = create_button(tr("None: every row is a must"), name="no-classes")
+        none_button.clicked.connect(lambda: self.form.assign_column("", "class"))
+        row = QHBoxLayout(self.no_class_prompt)
+        row.setContentsMargins(0, 0, 0, 0)
+        self.class_question = create_label("", "label", wrap=True)
+        row.addWidget(self.class_question, 1)
+        row.addWidget(none_button)
+        self.body.addWidget(self.no_class_prompt)
+        self.body.addStretch(1)
+
+    def show_choices(self, prompts: Sequence[Prompt]) -> None:
+        """Show the marks and sections, each with the buttons that change its meaning."""
+        while len(self._choice_rows) < len(prompts):
+            self._choice_rows.append(ActionRow())
+            self.body.insertWidget(self.body.count() - 1, self._choice_rows[-1])
+        for row, prompt in zip_longest(self._choice_rows, prompts):
+            row.show_prompt(prompt)
 
     def show_list(self, opened: OpenedRequirementList, *, corrected: bool) -> None:
         """Show a list. A new one starts at the first sheet that needs attention, and opens if there is one."""
@@ -123,12 +190,6 @@ class ColumnsDialog(QDialog):
                 for listed, width in zip(lists, widths, strict=True)
             ]
             self.select_sheet(ranks.index(max(ranks)))
-
-    def select_sheet(self, index: int) -> None:
-        """Show the columns of a sheet."""
-        self.sheets.setCurrentIndex(index)
-        self.form.reset_mapping()
-        self._show_sheet()
 
     def _show_sheet(self) -> None:
         if self._opened is None:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from functools import partial
 from typing import Final
 
@@ -12,14 +12,28 @@ from PySide6.QtGui import QPainter, QPaintEvent
 from PySide6.QtWidgets import QHBoxLayout, QWidget
 
 from wizard.model.inputs.tender import Answer
+from wizard.model.values.text import Text
 from wizard.tender.row_states import STATE_LABELS, RowState, row_state
+from wizard.tender.schedule.pricing import PricedPosition
 from wizard.ui.runtime.exception_guard import guard_exceptions
 from wizard.ui.tender.table import state_colour
 from wizard.ui.text.i18n import localise
 from wizard.ui.widgets.base import create_button, set_button_text
 
 _BAR_WIDTH: Final = 180
+_POSITION_LABELS: Final[Mapping[RowState, Text]] = {
+    "proven": Text("Priced"),
+    "no": Text("Left empty"),
+    "missed": Text("Without a price"),
+}
 _LEVELS: Final = {"missed": "blocker", "check": "warning"}
+
+
+def position_state(row: PricedPosition) -> RowState:
+    """Return the state under which a position is counted."""
+    if row.is_open:
+        return "missed"
+    return "proven" if row.prices else "no"
 
 
 class RowCounts(QWidget):
@@ -39,9 +53,17 @@ class RowCounts(QWidget):
             row.addWidget(button)
 
     def show_answers(self, answers: Sequence[Answer]) -> None:
-        self._counts = Counter(map(row_state, answers))
+        self._show_counts(Counter(map(row_state, answers)), STATE_LABELS)
+
+    def show_positions(self, rows: Sequence[PricedPosition]) -> None:
+        """Count the positions of a price schedule, in the colours of the answers."""
+        self._show_counts(Counter(map(position_state, rows)), _POSITION_LABELS)
+
+    def _show_counts(self, counts: Counter[RowState], labels: Mapping[RowState, Text]) -> None:
+        self._counts = counts
         for state, button in self.buttons.items():
-            set_button_text(button, f"{self._counts[state]} {localise(STATE_LABELS[state]).lower()}")
+            label = localise(labels.get(state, STATE_LABELS[state]))
+            set_button_text(button, f"{self._counts[state]} {label[0].lower()}{label[1:]}")
             button.setVisible(state in self._counts)
         self.update()
 

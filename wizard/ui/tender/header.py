@@ -56,5 +56,16 @@ class BidHeader(QWidget):
             return Text("Select the requirements column and, if there is one, the answer column.")
         name = tr("Pasted text") if bid.opened.is_pasted else bid.opened.path.name
         listed = Text("{n:requirement|requirements} ({name})", n=len(bid.answers), name=name)
+        positions = 0 if bid.opened.schedule is None else len(bid.opened.schedule.positions)
+        if bid.opened.has_only_schedule:
+            listed = Text("{n:position|positions} ({name})", n=positions, name=name)
+        elif positions:
+            names = name if bid.opened.schedule_path is None else f"{name}, {bid.opened.schedule_path.name}"
+            listed = Text(
+                "{n:requirement|requirements} and {m:position|positions} ({name})",
+                n=len(bid.answers),
+                m=positions,
+                name=names,
+            )
         design = None if bid.draft is None else offered_headline(bid.draft.offer.assessment)
         return listed if design is None else Text("{design}, for {requirements}", design=design, requirements=listed)

@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from wizard.model.inputs.tender import Answer, Proof
 from wizard.tender.confirmation import design_digest
+from wizard.tender.schedule.pricing import PricedSchedule
 from wizard.tender.service import BidDraft, OpenedRequirementList
 
 if TYPE_CHECKING:
@@ -21,6 +22,8 @@ class ShownBid(NamedTuple):
     bundle: BidBundle | None = None
     is_outdated: bool = False
     """Whether the project has changed in more than its answers, and is being sized again."""
+    schedule: PricedSchedule | None = None
+    """The buyer's price schedule, if Rackwright fills one in."""
 
     @property
     def hardware(self) -> str:

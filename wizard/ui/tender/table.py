@@ -174,16 +174,7 @@ class RequirementTable(TableView):
 
     def select_where(self, is_wanted: Callable[[Answer], bool]) -> None:
         """Select the next such row. After the last row, the search goes on at the first."""
-        start = self.currentIndex().row() + 1
-        for number in (*range(start, self.rows.rowCount()), *range(start)):
-            row = self.rows.record(number)
-            if isinstance(row, Answer) and is_wanted(row):
-                self.setCurrentIndex(self.rows.index(number, _NUMBER))
-                self.selectRow(number)
-                return
-
-    def keyboardSearch(self, search: str) -> None:
-        """Stay on the row: the next key may answer it."""
+        self.select_next_record(lambda row: isinstance(row, Answer) and is_wanted(row), _NUMBER)
 
     @guard_exceptions
     def resizeEvent(self, event: QResizeEvent) -> None:

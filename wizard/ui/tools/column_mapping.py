@@ -36,7 +36,8 @@ class ColumnMappingForm(QWidget):
         column = QVBoxLayout(self)
         column.setContentsMargins(0, 0, 0, 0)
         hint = tr("Correct any errors; your choices also apply to the next list with these headings.")
-        column.addWidget(create_label(hint, "caption", wrap=True))
+        self.hint = create_label(hint, "caption", wrap=True)
+        column.addWidget(self.hint)
         column.addWidget(self._tables)
 
     def reset_mapping(self) -> None:

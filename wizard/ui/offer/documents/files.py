@@ -107,7 +107,7 @@ class FilesRow(SubjectRow):
             return
         note = ""
         if self.session.bid_to_send is not None:
-            note = tr("A bid with answers always has its PDF, in fixed chapters, and its price sheet.")
+            note = tr("A bid with answers always has its PDF, in fixed chapters, and its prices as a workbook.")
         self.options.show_order(note)
 
     def show_uploads(self, names: Sequence[str]) -> None:
@@ -117,7 +117,8 @@ class FilesRow(SubjectRow):
         if bid is not None and bid.opened.requirement_list is not None:
             from wizard.tender.answers import describe_unread_parts  # slow to import
 
-            lines.append(tr("The bid includes your answers to {name}.", name=bid.opened.path.name))
+            if bid.opened.has_requirements:
+                lines.append(tr("The bid includes your answers to {name}.", name=bid.opened.path.name))
             lines += map(localise, describe_unread_parts(bid.opened.requirement_list))
             lines += names
         show_text(self.uploads, "\n".join(lines))

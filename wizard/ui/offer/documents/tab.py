@@ -206,7 +206,8 @@ class DocumentsTab(OfferTab):
 
     def _tender_blockers(self) -> tuple[Text, ...]:
         project = self.session.project
-        if project.offer.mode == "tender" and project.tender and self.session.bid is None:
+        has_answers = project.tender or project.tender_schedule.confirmed
+        if project.offer.mode == "tender" and has_answers and self.session.bid is None:
             return (Text("Open the buyer’s list in the tender tool and continue there, to send your answers too."),)
         if self._bid is None or self._bid[0] != project:
             return ()

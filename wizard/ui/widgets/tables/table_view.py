@@ -6,7 +6,7 @@ the shaped text.
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from math import ceil
 from typing import Any, Final
 
@@ -360,6 +360,17 @@ class TableView(QTableView):
             if model.flags(index := model.index(row, column)) & Qt.ItemFlag.ItemIsEditable:
                 return index
         return current
+
+    def select_next_record(self, is_wanted: Callable[[Any], bool], column: int) -> None:
+        """Select the next row whose record is wanted. After the last row, the search goes on at the first."""
+        model = self.model()
+        assert isinstance(model, RecordsModel)
+        start = self.currentIndex().row() + 1
+        for number in (*range(start, model.rowCount()), *range(start)):
+            if is_wanted(model.record(number)):
+                self.setCurrentIndex(model.index(number, column))
+                self.selectRow(number)
+                return
 
     def scroll_page_to_row(self, row: int) -> None:
         """Scroll the enclosing page so that a row is visible; a table scrolls only itself."""

@@ -1,0 +1,113 @@
+"""What the bidder can do with a position of the price schedule, as a menu and as buttons."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator
+from functools import partial
+
+from PySide6.QtWidgets import QMenu, QWidget
+
+from wizard.documents.formatting import truncate_line
+from wizard.model.inputs.project import Project
+from wizard.model.values.faults import InputFault
+from wizard.model.values.text import Text
+from wizard.tender.schedule import choices
+from wizard.tender.schedule.blocks import BidBlock
+from wizard.tender.schedule.checks import describe_unit_of
+from wizard.tender.schedule.pricing import PricedPosition, PricedSchedule
+from wizard.ui.state.session import Session
+from wizard.ui.tender.action_row import Action
+from wizard.ui.tender.schedule_table import format_money
+from wizard.ui.text.i18n import localise, tr
+
+_MAX_ENTRY_LENGTH = 70
+
+
+class ScheduleEditor:
+    """Applies decisions on the shown schedule to the project."""
+
+    def __init__(self, session: Session, schedule: PricedSchedule, on_fault: Callable[[InputFault], None]) -> None:
+        self._session = session
+        self._schedule = schedule
+        self._on_fault = on_fault
+
+    def apply(self, change: Callable[..., Project], *arguments: object) -> None:
+        """Apply a function of ``choices`` that takes the project, the schedule and further arguments."""
+        self._store(lambda project: change(project, self._schedule, *arguments))
+
+    def _store(self, change: Callable[[Project], Project]) -> None:
+        try:
+            project = change(self._session.project)
+        except InputFault as fault:
+            self._on_fault(fault)
+            return
+        self._session.apply_change(project, Text("Price schedule"))
+
+    def difference_actions(self, row: PricedPosition) -> Iterator[Action]:
+        """Yield the ways to settle a different quantity without leaving the page."""
+        if row.state != "differs":
+            return
+        for difference in filter(choices.can_adopt, row.differences):
+            adopt = partial(self._store, partial(choices.adopt_buyers_figure, difference=difference))
+            yield Action(
+                tr("Change the bid to {amount}", amount=difference.asked_text), f"adopt-{difference.kind}", adopt
+            )
+        yield Action(
+            tr("Use the buyer’s quantity"), "buyers-quantity", partial(self.apply, choices.use_buyers_quantity, row)
+        )
+
+    def position_menu(self, block: BidBlock, parent: QWidget) -> QMenu:
+        """Return the positions that a block can go into."""
+        menu = QMenu(parent)
+        for row in self._schedule.rows:
+            if not row.position.is_option:
+                assign = partial(self.apply, choices.assign_block, block, row.position)
+                _add_entry(menu, f"{row.position.name}  {row.position.text}", "", assign)
+        return menu
+
+    def contents_menu(self, row: PricedPosition, parent: QWidget) -> QMenu:
+        """Return the blocks with tick marks, the unassigned ones first, and then the other choices for a position."""
+        menu = QMenu(parent)
+        for action in self.difference_actions(row):
+            _add_entry(menu, action.text, "", action.apply)
+        menu.addSeparator()
+        self._add_blocks(menu, row)
+        if row.position.is_option:
+            for block in self._schedule.blocks:
+                if not block.is_option:
+                    offer = partial(self.apply, choices.offer_unit_of, row, block)
+                    _add_entry(menu, localise(describe_unit_of(block)), "", offer, is_ticked=block is row.unit_of)
+        menu.addSeparator()
+        if row.state != "by-hand":
+            for state, label in (("no-charge", tr("No charge")), ("empty", tr("Leave empty"))):
+                clear = partial(self.apply, choices.clear_position, row, None if row.state == state else state)
+                _add_entry(menu, label, "", clear, is_ticked=row.state == state)
+        return menu
+
+    def _add_blocks(self, menu: QMenu, row: PricedPosition) -> None:
+        places = {block.key: other for other in self._schedule.rows for block in other.blocks}
+        blocks = [block for block in self._schedule.blocks if block.is_option == row.position.is_option]
+        for block in sorted(blocks, key=lambda block: (block.key in places, block not in row.blocks)):
+            place = places.get(block.key)
+            if place is not None and place.unit_of is not None:
+                continue  # This optional item only carries the unit price of another block.
+            amount = format_money(self._schedule.net_of([block]))
+            if block not in row.blocks:
+                change = partial(self.apply, choices.assign_block, block, row.position)
+            elif choices.added_item(self._session.project, row) is not None:
+                change = partial(self.apply, choices.clear_position, row)
+            else:
+                change = partial(self._store, partial(choices.unassign_blocks, blocks=[block]))
+            if place is not None and block not in row.blocks:
+                amount = tr("in {name}, {amount}", name=place.position.name, amount=amount)
+            _add_entry(menu, localise(block.label), amount, change, is_ticked=block in row.blocks)
+
+
+def _add_entry(
+    menu: QMenu, text: str, detail: str, apply: Callable[[], object], *, is_ticked: bool | None = None
+) -> None:
+    label = "\t".join(truncate_line(" ".join(part.split()), _MAX_ENTRY_LENGTH) for part in (text, detail) if part)
+    action = menu.addAction(label.replace("&", "&&"))
+    action.setCheckable(is_ticked is not None)
+    action.setChecked(bool(is_ticked))
+    action.triggered.connect(lambda: apply())  # noqa: PLW0108 - the signal would pass the tick
