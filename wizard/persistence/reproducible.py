@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import os
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import ExitStack, contextmanager, suppress
 from pathlib import Path
 from typing import Final
@@ -47,6 +47,22 @@ def write_reproducible(
         with suppress(OSError):  # without the marker, the file is merely kept unnecessarily
             second = path.stat().st_mtime_ns // _NS_PER_SECOND
             os.utime(path, ns=(second * _NS_PER_SECOND, second * _NS_PER_SECOND + _mtime_marker(content)))
+
+
+def retire_files(paths: Iterable[Path], archive_folder: Path) -> None:
+    """Move documents that no longer belong to a set into ``archive_folder``, under the names of earlier versions.
+
+    Raises
+    ------
+    SaveFault
+        If one could not be moved.
+    """
+    for path in paths:
+        try:
+            back_up_version(path, BACKUP_SUFFIX, archive_folder)
+            path.unlink()
+        except OSError as error:
+            raise SaveFault(path, describe_os_error(error)) from error
 
 
 @contextmanager
