@@ -142,6 +142,8 @@ def _are_one_header(upper: Sequence[str], lower: Sequence[str]) -> bool:
     if starts[0] is None or starts[1] is None or starts[0] == starts[1]:
         return False
     partial, full = (upper, lower) if starts[0] > starts[1] else (lower, upper)
+    if any(has_label(text, "total") for text in partial) and sum(map(bool, partial)) == 1:
+        return False  # A subtotal stands above the repeated header.
     names_prices = all(
         _price_column(0, text) or has_label(text, "gross") or has_label(text, "net") for text in partial if text
     )
