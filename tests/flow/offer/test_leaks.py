@@ -28,6 +28,7 @@ from tests.support.flow.secrets import (
 from tests.support.prices.configured_servers import recognise, with_quoted_nodes
 from tests.support.prices.distributor_list import SERVER_PARTS, write_distributor_list
 from tests.support.prices.server_quotes import quote
+from tests.support.tender.schedules import HEADER, write_form
 from wizard import cli
 from wizard.flow.export.copies import copy_for_new_customer
 from wizard.flow.export.preparing import build_full_offer, complete_offer
@@ -51,6 +52,7 @@ from wizard.persistence.languages import language
 from wizard.persistence.projects import project_text, read_project, write_project
 from wizard.persistence.rulebook import bundled_rulebook
 from wizard.tender.bid_files import build_bid_bundle
+from wizard.tender.schedule.use import ScheduleSource
 
 pytestmark = pytest.mark.slow
 
@@ -289,6 +291,14 @@ def test_cost_of_a_configured_server_stays_with_the_vendor(tmp_path, state):
         assert find_secrets(texts) == set(), path.name
         if path.suffix in (".pdf", ".xlsx", ".json"):
             assert any("1100W Titanium" in text for text in texts), path.name
+
+
+def test_a_filled_price_schedule_contains_no_vendor_secrets(tmp_path):
+    path = write_form(tmp_path / "form.xlsx", {"Form": [HEADER, ["1", "Gesamtleistung", 1, "pauschal"]]})
+    schedule = ScheduleSource(unconfirmed="blocks")
+    bundle = build_bid_bundle(project_with_secrets(), path, sizer_with_secrets().size, DAY, ENGLISH, schedule=schedule)
+    assert bundle.schedule.filled.total == bundle.offer.total_net
+    assert [find_secrets(extract_all_texts(file.name, file.content)) for file in bundle.files] == [set(), set()]
 
 
 def test_bid_with_an_answer_sheet_contains_no_vendor_secrets(tmp_path):

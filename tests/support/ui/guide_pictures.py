@@ -15,6 +15,7 @@ from PySide6.QtWidgets import QAbstractButton, QApplication, QLabel, QWidget
 
 from tests.support import tutorial
 from tests.support.documents import sample
+from tests.support.tender.schedules import write_example_form
 from tests.support.ui import fakes
 from tests.support.ui.person import displayed_text, wait_for_pending_steps
 from tests.support.ui.screenshots import dispose_window, wait_for_assessment
@@ -245,5 +246,11 @@ def _tender_pictures(window: MainWindow) -> Iterator[GuidePicture]:
     wait_while(lambda: tool.busy or tool.waiting, _PRICING_TIMEOUT_MS)
     wait_for_tool(tool)
     yield GuidePicture("tender", tool)
+    with tempfile.TemporaryDirectory() as folder:
+        tool.handle_files([write_example_form(Path(folder), i18n.current_language().code)])
+        wait_while(lambda: tool.busy or tool.waiting, _PRICING_TIMEOUT_MS)
+        wait_for_tool(tool)
+        yield GuidePicture("price-schedule", tool)
+    window.session.schedule_path = None
     tool.reject()
     wait_for_tool(tool)

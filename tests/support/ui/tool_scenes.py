@@ -10,6 +10,7 @@ from typing import cast
 from PySide6.QtWidgets import QApplication, QScrollArea
 
 from tests.support.prices.partner_files import write_whole_quote
+from tests.support.tender.schedules import write_town_form
 from tests.support.ui.waiting import wait_while
 from wizard.ui.branding.tool import BrandingTool
 from wizard.ui.prices.tool import PricesTool
@@ -135,6 +136,9 @@ def _tender_states(window: MainWindow) -> Iterator[tuple[str, ToolDialog]]:
         tool.show_page(1)
         wait_for_tool(tool)
         yield "tender-checklist", tool
-    window.session.requirements_path = None
+        tool.handle_files([write_town_form(Path(folder) / "prices.xlsx")])
+        wait_for_tool(tool)
+        yield "tender-schedule", tool
+    window.session.requirements_path = window.session.schedule_path = None
     tool.reject()
     wait_for_tool(tool)
