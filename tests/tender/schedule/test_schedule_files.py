@@ -60,14 +60,16 @@ def test_libreoffice_calculates_the_same_total(tmp_path):
     assert Decimal(str(sheet["F12"].value)) == schedule.total == schedule.offer.total_net - 280
 
 
-def test_a_form_without_formulas_gets_its_amounts_and_the_totals_of_its_lots(tmp_path):
+def test_a_form_without_formulas_gets_its_amounts_and_the_total_of_a_complete_lot(tmp_path):
     lots = {
         "Los 1": [HEADER, *TOWN_POSITIONS[:4], [None, "Summe Los 1"]],
         "Los 2": [HEADER, *TOWN_POSITIONS[4:], [None, "Summe Los 2"]],
     }
     schedule = priced(read_form(write_form(tmp_path / "form.xlsx", lots)))
     book = stored_values(filled_content(schedule))
-    assert [cell.value for cell in book["Los 2"]["F"][1:]] == [5550, 5599.8, 4800, None, 15949.8]
+    assert [cell.value for cell in book["Los 2"]["F"][1:]] == [5550, 5599.8, 4800, None, None], (
+        "no total while a row is open"
+    )
     assert Decimal(str(book["Los 1"]["F6"].value)) + Decimal("15949.80") == schedule.total
 
 

@@ -157,6 +157,13 @@ def test_a_yearly_price_that_the_form_counts_once_is_not_multiplied_by_the_term(
     assert any("does not multiply these recurring prices" in str(task) for task in schedule_tasks(schedule))
 
 
+def test_a_typed_price_is_the_one_after_the_discount(town):
+    project = change(
+        town, change_terms(PROJECT, discount_percent=Decimal("3.33")), choices.type_price, "3.2", Decimal(500)
+    )
+    assert unit_price(priced(town, project), "3.2") == 500
+
+
 def test_no_charge_and_leave_empty_are_recorded_and_remove_a_typed_item(town):
     project = change(town, completed(town), choices.type_price, "3.2", Decimal(0))
     project = change(town, project, choices.clear_position, "4.2", "empty")

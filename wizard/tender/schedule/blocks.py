@@ -5,11 +5,10 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
-from decimal import Decimal
 from fractions import Fraction
 from typing import Final, Literal
 
-from wizard.model.inputs.offer_terms import KEPT_HEADING, LICENCE_HEADING, SalesUnit
+from wizard.model.inputs.offer_terms import KEPT_HEADING, LICENCE_HEADING, OfferTerms, SalesUnit
 from wizard.model.labels.names import BILL_GROUP_LABELS
 from wizard.model.parts.catalogue import Cable, HostedBackup, Part, Subscription, Switch, TapeDrive, TapeMedia
 from wizard.model.results.bill import ServerRole, ServerType
@@ -167,10 +166,14 @@ def _net(lines: Iterable[OfferLine]) -> Fraction:
     return sum((Fraction(line.net) for line in lines), Fraction(0))
 
 
+def share_after_discounts(terms: OfferTerms, group: str) -> Fraction:
+    """Return the share of a price that the discounts on its heading and on the offer leave, before any rounding."""
+    percent = next((heading.discount_percent for heading in terms.groups if heading.group == group), None)
+    return (1 - Fraction(percent or 0) / 100) * (1 - Fraction(terms.discount_percent or 0) / 100)
+
+
 def _paid_shares(offer: Offer) -> dict[tuple[str, _Per], Fraction]:
     """Return, for each heading, the share of a price that is left after its own discount and that of the offer."""
-    terms = offer.project.offer
-    percents: dict[str, Decimal | None] = {heading.group: heading.discount_percent for heading in terms.groups}
     shares = {}
     for per in _PERIODS:
         paid = offer.shared(per)
@@ -179,8 +182,7 @@ def _paid_shares(offer: Offer) -> dict[tuple[str, _Per], Fraction]:
             if listed:
                 shares[group.key, per] = Fraction(paid[group.key]) / listed
             else:  # The heading has only options.
-                after_heading = 1 - Fraction(percents.get(group.key) or 0) / 100
-                shares[group.key, per] = after_heading * (1 - Fraction(terms.discount_percent or 0) / 100)
+                shares[group.key, per] = share_after_discounts(offer.project.offer, group.key)
     return shares
 
 

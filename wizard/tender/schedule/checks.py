@@ -39,9 +39,12 @@ def describe_unit_of(block: BidBlock) -> Text:
 
 
 def describe_problem(row: PricedPosition) -> Text | None:
-    """Return why a position has no price, if it needs one."""
+    """Return why a position has no price, or the difference that the bidder has accepted."""
     if row.state == "differs":
         return join_texts((difference.text for difference in row.differences), " ")
+    if row.differences and row.state == "priced":
+        texts = (*(difference.text for difference in row.differences), Text("You divide your price anyway."))
+        return join_texts(texts, " ")
     if row.state == "unpriced" and row.entry is not None and row.entry.unit_of and row.unit_of is None:
         return Text("The item whose unit price this option had is no longer in your bid.")
     if row.state == "unpriced":
@@ -132,7 +135,10 @@ def describe_empty_schedule(form: ScheduleForm) -> Text:
 def schedule_tasks(schedule: PricedSchedule) -> Iterator[Text]:
     """Yield what the bidder has decided and should know, and the fields that remain."""
     for state, text in (
-        ("no-charge", Text("You offer these positions at 0, which can exclude a bid: {names}.")),
+        (
+            "no-charge",
+            Text("You offer these positions at 0, which can exclude a bid, and the PDF does not list them: {names}."),
+        ),
         ("empty", Text("You leave these positions empty, which can exclude a bid: {names}.")),
     ):
         if rows := [row for row in schedule.rows if row.state == state]:

@@ -17,7 +17,7 @@ from wizard.model.values.faults import InputFault
 from wizard.model.values.money import to_cents
 from wizard.model.values.text import Text
 from wizard.model.values.units import MONTHS_PER_YEAR
-from wizard.tender.schedule.blocks import OWN_ITEM, BidBlock
+from wizard.tender.schedule.blocks import OWN_ITEM, BidBlock, share_after_discounts
 from wizard.tender.schedule.form import Position
 from wizard.tender.schedule.pricing import PricedPosition, PricedSchedule, difference_key, match_entries, unit_price_of
 from wizard.tender.schedule.proposal import heading_for
@@ -129,7 +129,11 @@ def type_price(project: Project, schedule: PricedSchedule, row: PricedPosition, 
         raise InputFault(Text("A price must be between 0 and {limit:estimate}.", limit=MAX_PRICE))
     if not price:
         return clear_position(project, schedule, row, "no-charge")
-    return _with_item(project, schedule, row, price, heading_for(row.position.text), None)
+    item = added_item(project, row)
+    group = heading_for(row.position.text) if item is None else item.group
+    # The typed price is the one that the buyer reads, and so the one after the discounts on sums.
+    share = share_after_discounts(project.offer, group) or 1
+    return _with_item(project, schedule, row, to_cents(Fraction(price) / share), group, None)
 
 
 def offer_unit_of(project: Project, schedule: PricedSchedule, row: PricedPosition, block: BidBlock) -> Project:
@@ -205,6 +209,11 @@ def use_buyers_quantity(project: Project, schedule: PricedSchedule, row: PricedP
     """Divide a position's amount by the buyer's quantity, although the bid has another."""
     blocks = tuple(block.key for block in row.blocks)
     return _change_entry(project, schedule, row.position, blocks=blocks, divides=difference_key(row.differences))
+
+
+def stop_dividing(project: Project, schedule: PricedSchedule, row: PricedPosition) -> Project:
+    """Take back :func:`use_buyers_quantity`."""
+    return _change_entry(project, schedule, row.position, divides=None)
 
 
 def can_adopt(difference: Difference) -> bool:

@@ -24,6 +24,7 @@ _LONGEST_TERM_YEARS: Final = 11
 _AMOUNTS: Final = {
     "day": Text("{n:day|days}"),
     "hour": Text("{n:hour|hours}"),
+    "node": Text("{n:node|nodes}"),
     "month": Text("{n:month|months}"),
     "year": Text("{n:year|years}"),
 }
@@ -161,8 +162,8 @@ def _quantity_difference(position: Position, main: Sequence[BidBlock], months: F
     asked_unit: str = position.unit
     if position.unit.startswith("node-"):
         asked = asked * MONTHS_PER_UNIT[position.unit.removeprefix("node-")] / months
-        asked_unit = "piece"
-    is_same_unit = asked_unit == unit or not {asked_unit, unit} & _AMOUNTS.keys()
+        asked_unit = "node"
+    is_same_unit = asked_unit == unit or not {asked_unit, unit} & {"day", "hour"}
     if is_same_unit and asked in (count, main[0].other_count):
         return None
     is_own_item = len(main) == 1 and main[0].kind == OWN_ITEM and is_same_unit

@@ -21,7 +21,11 @@ def schedule_numbers(schedule: PricedSchedule) -> dict[str, SheetNumbers]:
     if not cells:
         return {}
     free_rows = {(row.position.sheet.casefold(), row.position.row) for row in schedule.rows if row.state == "no-charge"}
+    open_sheets = {row.position.sheet.casefold() for row in schedule.rows if row.is_open and not row.position.is_option}
+    position_rows = {(position.sheet.casefold(), position.row) for position in form.positions}
     for cell in form.calculation.implied:
+        if cell.sheet in open_sheets and (cell.sheet, cell.row) not in position_rows:
+            continue  # A written total would stay wrong when the bidder completes the draft by hand.
         amount = _result(calculator, cell)
         # An amount of 0 would read as a price in a position that has none yet.
         if isinstance(amount, Decimal) and (amount or (cell.sheet, cell.row) in free_rows):

@@ -14,7 +14,7 @@ from wizard.model.values.text import Text
 from wizard.tender.schedule import choices
 from wizard.tender.schedule.blocks import BidBlock
 from wizard.tender.schedule.checks import describe_unit_of
-from wizard.tender.schedule.pricing import PricedPosition, PricedSchedule
+from wizard.tender.schedule.pricing import PricedPosition, PricedSchedule, unit_price_of
 from wizard.ui.state.session import Session
 from wizard.ui.tender.action_row import Action
 from wizard.ui.tender.schedule_table import format_money
@@ -45,6 +45,8 @@ class ScheduleEditor:
 
     def difference_actions(self, row: PricedPosition) -> Iterator[Action]:
         """Yield the ways to settle a different quantity without leaving the page."""
+        if row.differences and row.state == "priced":
+            yield Action(tr("Do not divide"), "stop-dividing", partial(self.apply, choices.stop_dividing, row))
         if row.state != "differs":
             return
         for difference in filter(choices.can_adopt, row.differences):
@@ -53,7 +55,9 @@ class ScheduleEditor:
                 tr("Change the bid to {amount}", amount=difference.asked_text), f"adopt-{difference.kind}", adopt
             )
         yield Action(
-            tr("Use the buyer’s quantity"), "buyers-quantity", partial(self.apply, choices.use_buyers_quantity, row)
+            tr("Use the buyer’s quantity, at the same total"),
+            "buyers-quantity",
+            partial(self.apply, choices.use_buyers_quantity, row),
         )
 
     def position_menu(self, block: BidBlock, parent: QWidget) -> QMenu:
@@ -75,8 +79,9 @@ class ScheduleEditor:
         if row.position.is_option:
             for block in self._schedule.blocks:
                 if not block.is_option:
+                    price = format_money(unit_price_of(block, row.position, self._schedule.offer.years))
                     offer = partial(self.apply, choices.offer_unit_of, row, block)
-                    _add_entry(menu, localise(describe_unit_of(block)), "", offer, is_ticked=block is row.unit_of)
+                    _add_entry(menu, localise(describe_unit_of(block)), price, offer, is_ticked=block is row.unit_of)
         menu.addSeparator()
         if row.state != "by-hand":
             for state, label in (("no-charge", tr("No charge")), ("empty", tr("Leave empty"))):

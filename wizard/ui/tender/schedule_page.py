@@ -181,8 +181,7 @@ class SchedulePage(QWidget):
         project = self._session.project
         if not choices.can_type_price(project, row):
             return None
-        item = choices.added_item(project, row)
-        return MoneyCodec().to_text(None if item is None else item.unit_net, current_language())
+        return MoneyCodec().to_text(row.prices[0].price if row.state == "priced" else None, current_language())
 
     def _on_price_entered(self, row: PricedPosition, text: str) -> None:
         if self.schedule is None:

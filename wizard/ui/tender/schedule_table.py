@@ -140,8 +140,8 @@ class _ScheduleModel(RecordsModel[ScheduleRow]):
 
 
 def _box_of(rect: QRect, row: PricedPosition) -> QRect:
-    """Return the frame of a cell's box. In an open row it is at the top, above the reason."""
-    top = rect.top() + (_BOX_MARGIN if row.is_open else (rect.height() - _BOX_HEIGHT) // 2)
+    """Return the frame of a cell's box. In a row with a problem it is at the top, above the reason."""
+    top = rect.top() + (_BOX_MARGIN if describe_problem(row) else (rect.height() - _BOX_HEIGHT) // 2)
     return QRect(rect.left() + _BOX_MARGIN, top, rect.width() - 2 * _BOX_MARGIN, _BOX_HEIGHT)
 
 
@@ -195,7 +195,7 @@ class _SchedulePainter(CellPainter):
         box = _box_of(rect, row)
         _draw_box(painter, box, has_arrow=True)
         _draw_text(painter, box.adjusted(10, 0, -26, 0), text, "amber" if row.state == "open" else "ink")
-        if row.is_open:
+        if describe_problem(row) is not None:
             painter.setPen(theme.colour("amber"))
             painter.drawStaticText(rect.left() + 9, box.bottom() + 4, self._shaped_problem(row, rect.width()))
 
@@ -209,7 +209,7 @@ class _SchedulePainter(CellPainter):
             return 0
         if index.column() != CONTENTS:
             return super().content_height(index)
-        if not row.is_open:
+        if describe_problem(row) is None:
             return 0
         return int(_BOX_HEIGHT + 2 + self._shaped_problem(row, self._view.columnWidth(CONTENTS)).size().height())
 
