@@ -8,7 +8,6 @@ from __future__ import annotations
 
 import io
 from collections.abc import Mapping
-from copy import deepcopy
 from dataclasses import replace
 from datetime import UTC, datetime, time
 
@@ -53,6 +52,7 @@ from wizard.documents.workbook.sheets import (
     write_summary_sheet,
 )
 from wizard.documents.workbook.sizing import write_sizing_sheet
+from wizard.documents.workbook.styles import empty_workbook
 from wizard.documents.workbook.supplier_request import write_request_sheet
 from wizard.documents.workbook.text_sheets import (
     PREREQUISITES_SHEET_TITLE,
@@ -60,19 +60,9 @@ from wizard.documents.workbook.text_sheets import (
     write_prerequisites_sheet,
 )
 from wizard.documents.workbook.vms import write_vm_sheet
-from wizard.documents.workbook.writer import FONT, Workbook, WorkbookWriter, Worksheet
+from wizard.documents.workbook.writer import WorkbookWriter, Worksheet
 from wizard.model.sales.offer import Offer
 from wizard.model.values.text import Language, Text
-
-_WORKBOOK_OPTIONS = {
-    "strings_to_formulas": False,
-    "strings_to_urls": False,
-    "strings_to_numbers": False,
-    "in_memory": True,
-    # Column widths count characters of this font. A wider substitute for a missing one would shrink the print.
-    "default_format_properties": {"font_name": FONT, "font_size": 10},
-}
-
 
 _BILL_SHEETS = 6
 _OFFER_SHEETS = 13
@@ -106,8 +96,7 @@ def create_workbook(
         source_edition,
         chapters=DEFAULT_CHAPTERS["complete"] - left_out,
     )
-    # XlsxWriter changes the default format that it is given, so a process's first workbook would differ from the rest.
-    file = Workbook(target, deepcopy(_WORKBOOK_OPTIONS))
+    file = empty_workbook(target)
     file.set_properties(
         {
             "title": format_document_name(source),
