@@ -60,6 +60,8 @@ class SurveyQuestion:
     """Whether it is always asked. The others appear only in a project that has an answer to them."""
     tile_options: tuple[str, ...] = ()
     """The options that a tile for a server's failure writes."""
+    is_in_form: bool = False
+    """Whether the questionnaire asks it."""
 
     @property
     def key(self) -> str:
@@ -103,6 +105,7 @@ def load_questionnaire() -> Questionnaire:
             multiple=entry.get("several", False),
             is_main=entry.get("main", False),
             tile_options=tuple(entry.get("tiles", ())),
+            is_in_form=entry.get("form", False),
         )
         for entry in data["question"]
     )

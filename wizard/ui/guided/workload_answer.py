@@ -7,6 +7,7 @@ from typing import Final
 from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QFrame, QGridLayout, QSizePolicy, QVBoxLayout, QWidget
 
+from wizard.flow.guided import wording
 from wizard.flow.project.applications import staff_limits, staff_size
 from wizard.flow.self_assessment.workload import ListedWorkload, listed_workload, with_staff_size, without_list
 from wizard.model.labels.names import plain_size
@@ -39,15 +40,15 @@ class WorkloadAnswer(QFrame):
     def __init__(self, session: Session) -> None:
         super().__init__()
         self._session = session
-        names = {"guests": Text("Or count servers"), "disk": Text("Data in total, TB")}
+        names = {"guests": wording.COUNT_QUESTION, "disk": Text("Data in total, TB")}
         self.totals = TotalsEditor(session, names, _DataCodec(binary=True, default_unit="TB"))
         self.import_button = create_button(tr("Open a list …"), name="import")
         self.import_button.clicked.connect(self.import_requested)
         self.import_button.setSizePolicy(QSizePolicy.Policy.Fixed, QSizePolicy.Policy.Fixed)
         self._ways = ResponsiveColumns(3, _MIN_COLUMN_WIDTH, gaps=(12, 12))
-        self._add_way(tr("Go by your size"), self._build_sizes(), tr("We assume files, logins and a database."))
-        self._add_way("", self.totals, tr("Count each virtual server, not the machines."))
-        self._add_way(tr("Or use a list"), self.import_button, tr("From RVTools, another tool or Excel."))
+        self._add_way(localise(wording.STAFF_QUESTION), self._build_sizes(), localise(wording.STAFF_HINT))
+        self._add_way("", self.totals, localise(wording.COUNT_HINT))
+        self._add_way(localise(wording.LIST_QUESTION), self.import_button, tr("From RVTools, another tool or Excel."))
         self.summary = ListSummary(session)
         column = QVBoxLayout(self)
         column.setContentsMargins(0, 0, 0, 0)
@@ -66,8 +67,8 @@ class WorkloadAnswer(QFrame):
         self._ways.add(way)
 
     def _build_sizes(self) -> QFrame:
-        titles = {size: Text("up to {n} staff", n=staff) for size, staff in staff_limits().items()}
-        self.sizes = Segments("staff", Text("Go by your size"), titles)
+        titles = {size: wording.STAFF_OPTION.filled(n=staff) for size, staff in staff_limits().items()}
+        self.sizes = Segments("staff", wording.STAFF_QUESTION, titles)
         self.sizes.setObjectName("staff-sizes")  # Neither is selected at first, so each needs its own frame.
         self.sizes.chosen.connect(self._on_size)
         return self.sizes
@@ -88,7 +89,7 @@ class WorkloadAnswer(QFrame):
         session = self._session
         for path in [path for path in session.drafts if path.startswith(TOTALS_PATH)]:
             session.drop_draft(path)
-        session.apply_change(with_staff_size(session.project, size, i18n.current_language()), Text("Go by your size"))
+        session.apply_change(with_staff_size(session.project, size, i18n.current_language()), wording.STAFF_QUESTION)
         self.refresh()
 
 

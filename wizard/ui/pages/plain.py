@@ -8,6 +8,7 @@ from typing import Final
 from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QFrame, QHBoxLayout, QVBoxLayout, QWidget
 
+from wizard.flow.guided import wording
 from wizard.flow.guided.questions import (
     further_answered_questions,
 )
@@ -22,7 +23,7 @@ from wizard.ui.protection.failure_cards import FailureCards
 from wizard.ui.runtime.scheduler import WorkSteps, discard_widget
 from wizard.ui.state.pricer import BackgroundPricer
 from wizard.ui.state.session import Session
-from wizard.ui.text.i18n import tr
+from wizard.ui.text.i18n import localise, tr
 from wizard.ui.text.parsers import MoneyCodec
 from wizard.ui.widgets.base import (
     Card,
@@ -62,11 +63,11 @@ class QuestionsPage(Page):
         self.workload.import_requested.connect(self.import_requested)
         self.register_refreshable(self.workload)
         self.failures = FailureCards(self.session)
-        self._add_question(tr("What do you run today?"), tr("A rough answer is enough."), self.workload)
+        self._add_question(wording.WORKLOAD_QUESTION, tr("A rough answer is enough."), self.workload)
         hint = tr("A second site keeps you working after a fire.")
-        self._add_question(tr("Where will the servers run?"), hint, self._build_sites())
-        self._add_question(tr("What if a server fails?"), tr("More protection costs more."), self.failures)
-        self._add_question(tr("What is your budget?"), tr("Optional."), self._build_budget())
+        self._add_question(wording.SITES_QUESTION, hint, self._build_sites())
+        self._add_question(wording.FAILURE_QUESTION, localise(wording.FAILURE_HINT), self.failures)
+        self._add_question(wording.BUDGET_QUESTION, tr("Optional."), self._build_budget())
         yield self._card
         self._further = QWidget()
         self._further_column = QVBoxLayout(self._further)
@@ -74,7 +75,8 @@ class QuestionsPage(Page):
         self._further_column.addWidget(create_label(tr("Your other answers"), "heading"))
         yield self._further
 
-    def _add_question(self, question: str, hint: str, answer: QWidget) -> None:
+    def _add_question(self, text: Text, hint: str, answer: QWidget) -> None:
+        question = localise(text)
         if self._card.body.count():
             self._card.add(create_separator())
         words = QVBoxLayout()

@@ -8,6 +8,7 @@ from typing import Final
 from PySide6.QtWidgets import QFrame, QVBoxLayout
 
 from wizard.documents.drawings.protection import protection_scene
+from wizard.flow.guided import wording
 from wizard.flow.results.changes import rounded_difference
 from wizard.flow.results.outcome import offered_solution
 from wizard.flow.scenarios.failure_levels import (
@@ -21,7 +22,6 @@ from wizard.flow.scenarios.failure_levels import (
 )
 from wizard.model.inputs.answers import with_answers
 from wizard.model.results.change_pricing import PricedChange
-from wizard.model.values.text import Text
 from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import localise, tr
 from wizard.ui.widgets.base import CARD_GAP, create_label, set_checked_silently
@@ -29,11 +29,6 @@ from wizard.ui.widgets.priced_choices import PricedTile, format_difference
 from wizard.ui.widgets.responsive_columns import ResponsiveColumns
 
 _MIN_CARD_WIDTH: Final = 215
-_BEFORE_SIZING: Final[dict[FailureLevel, Text]] = {
-    "basic": Text("Work stops until the repair."),
-    "takeover": Text("Another server takes over. The last minutes of changes may be lost."),
-    "lossless": Text("Another server takes over. No saved data is lost."),
-}
 
 
 class FailureCard(PricedTile):
@@ -96,7 +91,7 @@ class FailureCards(QFrame):
             else:
                 card.show_price(self._format_price(change) if has_result else "")
             if not has_result:
-                card.set_description(localise(_BEFORE_SIZING[level]))
+                card.set_description(localise(wording.LEVEL_EFFECTS[level]))
         self._columns.arrange_widgets()
 
     def _format_price(self, change: PricedChange | None) -> str:

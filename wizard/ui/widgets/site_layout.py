@@ -8,6 +8,7 @@ from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QCheckBox, QHBoxLayout, QWidget
 
 from wizard.documents.drawings.site_layouts import site_layout_scene
+from wizard.flow.guided import wording
 from wizard.flow.project.answers import remove_sites, rename_site, with_answer
 from wizard.flow.project.branch_standby import branch_rows, covers_branches, with_branches_covered
 from wizard.flow.project.site_layout import (
@@ -41,11 +42,6 @@ from wizard.ui.widgets.graphics.tile import TileButton
 from wizard.ui.widgets.responsive_columns import ResponsiveColumns
 from wizard.ui.widgets.tables.table import RowsTable
 
-_LAYOUT_EFFECTS: Final[dict[MainLayout, Text]] = {
-    "single": Text("If it is lost, work stops."),
-    "rooms": Text("The other takes over by itself. Needs a small device at a third site."),
-    "standby": Text("At any distance. Someone switches over by hand."),
-}
 _DRAFT_PREFIXES: Final[dict[SiteLayout, tuple[str, ...]]] = {
     "single": ("site", "availability.site_"),
     "rooms": ("site_links.rooms", "site_links.witness"),
@@ -129,9 +125,9 @@ class SiteLayoutCard(LayoutChoice):
         self.body.setContentsMargins(0, 0, 0, 0)
         self.tiles: dict[MainLayout, TileButton] = {}
         columns = ResponsiveColumns(len(LAYOUT_TITLES), _MIN_TILE_WIDTH, gaps=(12, 12))
-        titles: dict[MainLayout, Text] = {**LAYOUT_TITLES, "rooms": Text("Two sites, close together")}
-        for layout, title in titles.items():
-            text = localise(_LAYOUT_EFFECTS[layout])
+        for layout in LAYOUT_TITLES:
+            title = wording.PLAIN_LAYOUT_TITLES[layout]
+            text = localise(wording.LAYOUT_EFFECTS[layout])
             tile = TileButton(localise(title), text, name=f"layout-{layout}", picture=site_layout_scene(layout))
             tile.setCheckable(True)
             tile.toggled.connect(self._on_toggled)
