@@ -22,6 +22,7 @@ UNCOVERED_FIELDS = (
     "tender_sections",
     "tender_marks",
     "tender_schedule",
+    "customer_answers",
     "handover",
     "inventory",
     "options",

@@ -276,7 +276,16 @@ WIZARD_STEPS: tuple[WizardStep, ...] = (
     WizardStep(
         StepId.WORKLOAD,
         Text("Workload"),
-        ("workload", "inventory", "licences", "survey", "unknown", "mail_gateways", "own_mail_gateway_hosts"),
+        (
+            "workload",
+            "inventory",
+            "licences",
+            "survey",
+            "unknown",
+            "customer_answers",
+            "mail_gateways",
+            "own_mail_gateway_hosts",
+        ),
         _workload_summary,
         _workload_problems,
     ),

@@ -17,6 +17,7 @@ _NO_EFFECT_ON_HARDWARE = frozenset(
         "tender_schedule",
         "survey",
         "unknown",
+        "customer_answers",
         "handover",
         "inventory",
         "revisions",
@@ -35,6 +36,8 @@ def without_revisions(project: Project) -> Project:
     if project.inventory and project.uses_inventory:
         inventory = project.inventory.without_names(project.workload.groups, counts_left_out=False)
     cleared: dict[str, object] = {"revisions": (), "handover": {}, "next_revision": None, "inventory": inventory}
+    if project.customer_answers is not None:
+        cleared["customer_answers"] = None
     return project.model_copy(update=cleared | ({"unnamed_designs": ()} if project.unnamed_designs else {}))
 
 
