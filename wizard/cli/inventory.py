@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, Any
 
 from wizard.cli.arguments import parse_name_value
 from wizard.cli.import_plan import add_plan_arguments, list_plan, plan_lines, with_plan_flags
+from wizard.cli.questionnaire import answer_lines
 from wizard.cli.terminal import (
     AddCommonArguments,
     CliCommand,
@@ -23,6 +24,7 @@ from wizard.model.values.text import Language, Text
 from wizard.persistence.languages import LANGUAGES, language
 
 if TYPE_CHECKING:
+    from wizard.flow.questionnaire.returned import ReturnedForm
     from wizard.model.imported.column_meanings import Question
     from wizard.model.imported.inventory import AuditEntry, ImportProposal, Inventory
     from wizard.model.inputs.project import Project
@@ -65,20 +67,56 @@ def _column_mapping(pairs: list[tuple[str, str]]) -> dict[str, str]:
 
 def _run_import(options: argparse.Namespace) -> int:
     from wizard.flow.inventory.importing import read_inventory
+    from wizard.flow.questionnaire.returned import find_returned_form, read_returned_form
     from wizard.model.imported.column_meanings import OpenQuestions
     from wizard.model.imported.inventory import ImportQuestions, list_questions
     from wizard.model.values.faults import FileFault
 
     locale = language(options.language)
     column_headings = _column_mapping(options.map)
+    form_path = find_returned_form(options.files)
+    form = None if form_path is None else read_returned_form(form_path)
+    if form is not None and not form.has_list and len(options.files) == 1:
+        _write_form_without_list(form, options, locale)
+        return 0
     try:
         inventory = read_inventory(options.files, locale, column_headings)
     except OpenQuestions as error:
         if options.json:
             print_json(ImportQuestions(questions=list_questions(error.tables, locale)).model_dump(mode="json"))
         raise FileFault(error.source, map(_question_with_hint, error.questions)) from None
-    _write_and_show(inventory, options, locale)
+    _write_and_show(inventory, form, options, locale)
     return 0
+
+
+def _write_form_without_list(form: ReturnedForm, options: argparse.Namespace, locale: Language) -> None:
+    from wizard.flow.guided.steps import new_project
+    from wizard.flow.questionnaire.answers import with_form_answers
+    from wizard.importers.inventory.merging import merge_parts
+
+    project = with_form_answers(new_project().with_workload_date(options.as_of), form)
+    if options.out is not None:
+        _write_project(project, options.out, locale)
+    if options.json:
+        print_json(merge_parts([], locale).model_dump(mode="json"))
+        print_warnings(answer_lines(project, locale))
+    else:
+        print_report(answer_lines(project, locale))
+
+
+def import_form(path: Path, on: date, locale: Language) -> Project:
+    """Return the project of a returned questionnaire, and print its open questions."""
+    from wizard.flow.guided.steps import new_project
+    from wizard.flow.questionnaire.answers import with_form_answers
+    from wizard.flow.questionnaire.returned import read_returned_form
+
+    form = read_returned_form(path)
+    project = new_project(form.language).with_workload_date(on)
+    if form.has_list:
+        project = import_with_defaults(path, on, locale, project)
+    project = with_form_answers(project, form)
+    print_warnings(answer_lines(project, locale))
+    return project
 
 
 def import_with_defaults(path: Path, on: date, locale: Language, project: Project | None = None) -> Project:
@@ -116,19 +154,26 @@ def import_with_defaults(path: Path, on: date, locale: Language, project: Projec
     return project
 
 
-def _write_and_show(inventory: Inventory, options: argparse.Namespace, locale: Language) -> None:
+def _write_and_show(
+    inventory: Inventory, form: ReturnedForm | None, options: argparse.Namespace, locale: Language
+) -> None:
     from wizard.flow.inventory.importing import store_inventory
     from wizard.flow.inventory.planned_vms import MissingFigureFault
     from wizard.flow.inventory.regrouping import with_vms_changed
     from wizard.flow.inventory.vm_search import matching_vm_names
+    from wizard.flow.questionnaire.answers import with_form_answers
     from wizard.model.values.faults import InputFault, sanitise_line
 
     stored = store_inventory(inventory, memory_in_gib=options.memory_in_gib)
     stored = stored.model_copy(update={"choices": _import_choices(stored, options)})
     stored = with_vms_changed(stored, matching_vm_names(stored, options.exclude), excluded=True)
     stored = with_vms_changed(stored, matching_vm_names(stored, options.keep), excluded=False, plan="size")
+    answers: list[str] = []
     try:
         project = _imported_project(inventory, stored, options, locale)
+        if form is not None:
+            project = with_form_answers(project, form)
+            answers += answer_lines(project, locale)
         inventory = _with_estimates(inventory, project, locale)
         inventory = inventory.model_copy(update={"plan": list_plan(project, options, locale)})
         if options.out is not None:
@@ -144,6 +189,7 @@ def _write_and_show(inventory: Inventory, options: argparse.Namespace, locale: L
         if options.json:
             listed = inventory.model_copy(update={"proposals": _list_proposals(stored, locale)})
             print_json(listed.model_dump(mode="json"))
+            print_warnings(answers)
         else:
             from wizard.cli.report import inventory_lines
 
@@ -155,6 +201,7 @@ def _write_and_show(inventory: Inventory, options: argparse.Namespace, locale: L
             questions = (question for table in inventory.tables for question in table.questions)
             print_report(sanitise_line(_question_with_hint(question).render(locale)) for question in questions)
             print_report(hint.render(locale) for hint in _list_hints(inventory))
+            print_report(answers)
 
 
 def _with_estimates(inventory: Inventory, project: Project, locale: Language) -> Inventory:
@@ -294,7 +341,7 @@ def _add_import_parser(commands: Any, _add_common: AddCommonArguments) -> None:
         help="create a project from VM inventories such as RVTools exports",
         description="Read one or more VM inventories and print their totals and an audit. Supports exports from "
         "RVTools, Live Optics, Azure Migrate, Nutanix, Hyper-V, XenServer, Proxmox and other tools, and plain "
-        "Excel or CSV lists.",
+        "Excel or CSV lists. A returned questionnaire also brings the customer's answers.",
     )
     parser.add_argument("files", nargs="+", type=Path, metavar="FILE", help="inventory file, or folder of CSV files")
     parser.add_argument("--out", type=Path, metavar="PROJECT", help="write a project file with these VMs")

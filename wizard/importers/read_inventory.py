@@ -27,6 +27,7 @@ from wizard.importers.inventory.platform import detect_hypervisor
 from wizard.importers.inventory.repeats import compare_files
 from wizard.importers.inventory.unknown_files import explain_unknown_file
 from wizard.importers.inventory.utilisation import describe_load
+from wizard.importers.questionnaire import form_sheets, list_sheets
 from wizard.model.imported.column_meanings import IGNORED_SHEET, OpenQuestions, TableInterpretation
 from wizard.model.imported.inventory import Inventory
 from wizard.model.values.faults import FileFault, describe_os_error
@@ -136,7 +137,9 @@ def open_sources(paths: Sequence[Path], overrides: Mapping[str, str]) -> list[Im
                 sources.append(_open_text(path))
             else:
                 sources.append(_open_workbook(path, overrides))
-    return sources + _group_csv_sheets(csv_sheets)
+    sources += _group_csv_sheets(csv_sheets)
+    # An export that comes with a questionnaire takes the place of its empty list.
+    return [source for source in sources if source.sheets or source.tables or source.text] or sources
 
 
 def _open_text(path: Path) -> ImportSource:
@@ -158,6 +161,9 @@ def _open_workbook(path: Path, overrides: Mapping[str, str]) -> ImportSource:
         return replace(source, skipped_headings=plan.skipped_headings)
     if plan.unused_columns or len(source.tables) < len(source.sheets):
         source = tables.read_workbook(path, ANY_SHEET)
+    if form_sheets(source.tables) is not None:
+        lists = list_sheets(source.tables)
+        source = replace(source, tables=lists, sheets=tuple(table.name for table in lists.values()))
     return replace(source, tables=identify_sheets(source.tables))
 
 

@@ -25,11 +25,12 @@ from wizard.importers.formats import detect_csv_sheet, detect_format, identify_s
 from wizard.importers.inventory import preview
 from wizard.importers.inventory.format_declaration import FormatMatch
 from wizard.importers.price_list import count_price_fields
+from wizard.importers.questionnaire import named_format
 from wizard.model.parts.price_mapping import PART_ID_FIELDS, PriceField
 from wizard.model.values.faults import FileFault
 from wizard.paths import check_path
 
-DroppedFileKind = Literal["inventory", "prices", "requirements", "project", "offer", "unreadable"]
+DroppedFileKind = Literal["inventory", "prices", "requirements", "project", "offer", "questionnaire", "unreadable"]
 _HEAD_BYTES = 1 << 14
 _XLS_HEAD_BYTES = 1 << 18
 _SAMPLE_ROWS = 40
@@ -56,6 +57,8 @@ def sniff_kind(path: Path) -> DroppedFileKind:
                 if prescan.WORD_PART in book.namelist():
                     return "requirements"
                 source = preview.preview_workbook(path.name, book)
+            if any(named_format(table.header) for table in source.tables.values()):
+                return "questionnaire"
             kind = _table_kind(source)
             return _table_kind(replace(source, tables=identify_sheets(source.tables))) if kind == "unreadable" else kind
         if head.startswith(MAGIC):
@@ -79,6 +82,8 @@ def _is_export(path: Path) -> bool:
 
 def _xls_kind(strings: Sequence[str]) -> DroppedFileKind:
     """Classify an .xls workbook by its first strings, which include its headings."""
+    if named_format(strings):
+        return "questionnaire"
     return (
         "prices" if _has_prices(strings) and count_price_fields(strings) > count_guest_fields(strings) else "inventory"
     )

@@ -9,7 +9,7 @@ from typing import Literal
 
 from wizard.model.values.text import Text
 
-DropAction = Literal["inventory", "project", "prices", "tender"]
+DropAction = Literal["inventory", "questionnaire", "project", "prices", "tender"]
 _MAX_NAME_LENGTH = 60
 
 
@@ -42,6 +42,9 @@ def preview_drop(paths: Sequence[Path], *, at_start: bool, guests: int = 0) -> D
     if single_kind == "offer":
         text = Text("{name} contains the project it was created from. The PDF itself is not changed.", name=name)
         return DropPreview("project", Text("Open the project in this PDF"), text)
+    if "questionnaire" in kinds.values() and not {"project", "offer"} & set(kinds.values()):
+        text = Text("The customer’s answers start a new project. You will be asked about unsaved changes first.")
+        return DropPreview("questionnaire", Text("Open this questionnaire"), text)
     if single_kind == "prices":
         text = Text("{name} will be shown row by row. Nothing is saved until you confirm.", name=name)
         return DropPreview("prices", Text("Import this price list or quote"), text)

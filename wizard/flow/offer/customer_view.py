@@ -95,6 +95,8 @@ def _without_vendor_data(project: Project, lines: Sequence[PricedLine] = ()) -> 
     terms = _fix_derived_prices(terms, lines)
     terms = _customer_terms(terms)
     project = without_concession_history(project)
+    if project.customer_answers is not None:
+        project = with_answer(project, "customer_answers", None)
     if project.unnamed_designs:
         project = with_answer(project, "unnamed_designs", None)
     return project.model_copy(update={"offer": terms, "revisions": revisions, "handover": {}})

@@ -41,8 +41,12 @@ def _read_project_file(path: Path, content: bytes) -> Project:
     except FileFault:
         from wizard.importers.sniffing import sniff_kind  # slow to import
 
-        if sniff_kind(path) != "inventory":
+        kind = sniff_kind(path)
+        if kind not in ("inventory", "questionnaire"):
             raise
+    if kind == "questionnaire":
+        reason = Text("is a questionnaire, not a project: open it in the window, or with rackwright import")
+        raise FileFault(path, [reason])
     raise FileFault(
         path, [Text("is a VM list, not a project: import it first, in the window or with rackwright import")]
     )

@@ -1,0 +1,240 @@
+"""What a partner should still ask a customer who has answered alone, and what else that customer has said."""
+
+from __future__ import annotations
+
+import hashlib
+from collections.abc import Iterator
+from decimal import Decimal, InvalidOperation
+from typing import Final, NamedTuple
+
+from wizard.documents.formatting import truncate_line
+from wizard.flow.guided import wording
+from wizard.flow.guided.questions import is_applicable, open_questions, survey_answers
+from wizard.flow.guided.steps import StepId, StepProblem
+from wizard.flow.project.from_totals import count_vms_of_assumed_size
+from wizard.flow.project.site_layout import main_layout
+from wizard.flow.questionnaire.form import form_questions, survey_questions
+from wizard.flow.scenarios.failure_levels import LEVEL_TITLES, asked_failure_level
+from wizard.model.inputs.answers import get_answer
+from wizard.model.inputs.customer_answers import DoubtfulAnswer
+from wizard.model.inputs.project import Project
+from wizard.model.labels.names import join_texts, plain_size
+from wizard.model.results.design import Design
+from wizard.model.values.text import Text
+
+_MAX_QUOTE: Final = 200
+_SETTLED: Final = "checked"
+_INFORMATIVE: Final = ("not-used", "overruled")
+_UNASKED: Final = ("growth", "site-line")
+"""The questions that change a design, and stay open if a customer has not answered them."""
+_PLACES: Final[dict[str, tuple[StepId, tuple[str, ...]]]] = {
+    "company": (StepId.OFFER, ("customer.name",)),
+    "contact": (StepId.OFFER, ("customer.contact",)),
+    "staff": (StepId.WORKLOAD, ("workload.groups",)),
+    "guests": (StepId.WORKLOAD, ("workload.groups",)),
+    "disk": (StepId.WORKLOAD, ("workload.groups",)),
+    "layout": (StepId.SITES, ("availability.survive_site_loss", "sites")),
+    "branches": (StepId.SITES, ("sites",)),
+    "branch-guests": (StepId.SITES, ("workload.groups",)),
+    "failure": (StepId.AVAILABILITY, ("availability.ha", "availability.rpo_minutes")),
+    "backups": (StepId.AVAILABILITY, ("backup.target", "backup.offsite")),
+    "budget": (StepId.BUDGET, ("budget.net",)),
+}
+"""The step of each main question, and the fields that hold its answer."""
+_TITLES: Final = {
+    "staff": Text("How large is the company?"),
+    "guests": Text("How many virtual servers are there?"),
+    "disk": Text("How much data is there?"),
+    "branch-guests": Text("How many virtual servers run in each branch?"),
+}
+"""Questions whose wording in the form continues another one."""
+_ASSUMPTIONS: Final = {
+    "layout": wording.PLAIN_LAYOUT_TITLES["single"],
+    "branches": Text("no branches"),
+    "branch-guests": Text("none, so the branches get no hardware"),
+    "backups": Text("as the design standard proposes"),
+    "budget": Text("no limit"),
+}
+
+
+class AnswerNote(NamedTuple):
+    """A question, and what the customer has said or what is assumed."""
+
+    question: Text
+    note: Text
+    step: StepId | None = None
+    """Where it is answered."""
+
+
+def answer_state(project: Project, doubt: DoubtfulAnswer) -> str:
+    """Return a digest of the project's answer to a doubt's question."""
+    survey = survey_questions().get(doubt.question)
+    _, paths = _PLACES.get(doubt.question, (None, ()))
+    if survey is not None and is_applicable(survey, project):
+        paths = tuple(survey.options[0].assignments)
+    values = [_comparable(get_answer(project, path)) for path in paths]
+    layout = main_layout(project) if doubt.kind == "conflict" else ""
+    return hashlib.sha256(repr((values, project.survey.get(doubt.question), layout)).encode()).hexdigest()[:16]
+
+
+def _comparable(value: object) -> object:
+    """Return a value in a form that saving the project, or a later version's new fields, do not change."""
+    if isinstance(value, tuple):
+        names = ("role", "count", "vcpus", "memory", "disk")
+        return [[getattr(member, name, None) for name in names] for member in value]
+    return f"{value.normalize():f}" if isinstance(value, Decimal) else str(value)
+
+
+def describe_origin(project: Project) -> Text | None:
+    """Return where a project's answers come from, if a customer gave them."""
+    origin = project.customer_answers
+    if origin is None:
+        return None
+    if origin.source == "self-assessment":
+        return Text("From a customer’s self-assessment, which asks only four questions.")
+    name = truncate_line(project.customer.name, 80)
+    text = (
+        Text("From the questionnaire of {name}.", name=name.removesuffix("."))
+        if name
+        else Text("From a customer’s questionnaire.")
+    )
+    return Text("{text} {n:answer was|answers were} read.", text=text, n=origin.count)
+
+
+def _is_open(project: Project, doubt: DoubtfulAnswer) -> bool:
+    return doubt.kind not in _INFORMATIVE and doubt.state == answer_state(project, doubt)
+
+
+def _doubts(project: Project) -> tuple[DoubtfulAnswer, ...]:
+    return () if project.customer_answers is None else project.customer_answers.doubts
+
+
+def has_open_doubts(project: Project) -> bool:
+    return any(_is_open(project, doubt) for doubt in _doubts(project))
+
+
+def with_doubts_checked(project: Project) -> Project:
+    """Return the project in which the doubtful answers are no longer open. They stay among the other answers."""
+    if project.customer_answers is None:
+        return project
+    doubts = tuple(doubt.model_copy(update={"state": _SETTLED}) for doubt in _doubts(project))
+    return project.model_copy(
+        update={"customer_answers": project.customer_answers.model_copy(update={"doubts": doubts})}
+    )
+
+
+def open_notes(project: Project, design: Design | None = None) -> list[AnswerNote]:
+    """Return the open questions. ``design`` tells which protection is assumed."""
+    notes = []
+    if assumed := count_vms_of_assumed_size(project):
+        notes.append(AnswerNote(Text("How large are the VMs?"), Text("sizes assumed for {n:VM|VMs}", n=assumed)))
+    for question, option in open_questions(project):
+        notes.append(AnswerNote(question.text, Text("unknown; assumed: {option}", option=option.text), question.step))
+    return [*notes, *_customer_notes(project, design)]
+
+
+def _customer_notes(project: Project, design: Design | None) -> Iterator[AnswerNote]:
+    if project.customer_answers is None:
+        return
+    doubts = [doubt for doubt in _doubts(project) if _is_open(project, doubt)]
+    if missing := [_title(doubt.question) for doubt in doubts if doubt.kind == "not-found"]:
+        note = Text("The form was changed, so these were not read: {questions}", questions=join_texts(missing, " · "))
+        yield AnswerNote(Text("Missing questions"), note)
+    if not project.workload.groups:
+        yield AnswerNote(wording.WORKLOAD_QUESTION, Text("no VMs could be read"), StepId.WORKLOAD)
+    for doubt in doubts:
+        if doubt.kind != "not-found":
+            yield AnswerNote(_title(doubt.question), _describe(project, doubt, design), _step(doubt.question))
+    quoted = {doubt.question for doubt in doubts if doubt.kind != "not-found"}
+    for question_id in _unanswered(project):
+        if question_id not in quoted:
+            note = Text("unknown; assumed: {option}", option=_assumption(project, question_id, design))
+            yield AnswerNote(_title(question_id), note, _step(question_id))
+
+
+def _unanswered(project: Project) -> Iterator[str]:
+    for question in (survey_questions()[question_id] for question_id in _UNASKED):
+        is_asked = question.depends_on is None or (
+            main_layout(project) != "single" and is_applicable(question, project)
+        )
+        if is_asked and question.key not in project.unknown and get_answer(project, question.key) is None:
+            yield question.id
+    if asked_failure_level(project, None)[1] and get_answer(project, "availability.ha") is None:
+        yield "failure"
+
+
+def customer_problems(project: Project, step: StepId) -> list[StepProblem]:
+    """Return a step's questions that a customer has left open or in doubt, as problems that block nothing."""
+    notes = (note for note in _customer_notes(project, None) if note.step is step)
+    return [StepProblem("", Text("Open: {question}", question=note.question)) for note in notes]
+
+
+def other_notes(project: Project) -> list[AnswerNote]:
+    """Return what the customer has said that the sizing does not use."""
+    notes = [AnswerNote(question, answer) for question, answer in survey_answers(project)]
+    if project.customer_answers is not None and project.customer_answers.remarks:
+        notes.append(AnswerNote(Text("Anything else"), Text("“{words}”", words=project.customer_answers.remarks)))
+    for doubt in _doubts(project):
+        if doubt.kind in _INFORMATIVE:
+            notes.append(AnswerNote(_title(doubt.question), _describe(project, doubt, None)))
+        elif doubt.words and not _is_open(project, doubt):
+            notes.append(AnswerNote(_title(doubt.question), _quote(doubt)))
+    return notes
+
+
+def _title(question_id: str) -> Text:
+    known = form_questions().get(question_id)
+    return _TITLES.get(question_id) or (Text("{name}", name=question_id) if known is None else known.text)
+
+
+def _step(question_id: str) -> StepId | None:
+    if question_id in survey_questions():
+        return survey_questions()[question_id].step
+    return _PLACES[question_id][0] if question_id in _PLACES else None
+
+
+def _quote(doubt: DoubtfulAnswer) -> Text:
+    return Text("“{words}”", words=truncate_line(doubt.words, _MAX_QUOTE)) if doubt.words else Text("unknown")
+
+
+def _assumption(project: Project, question_id: str, design: Design | None) -> Text | None:
+    if question_id in survey_questions():
+        question = survey_questions()[question_id]
+        if question_id == "site-line":
+            return Text("as fast as the design needs")
+        return question.assumed_option.text if question.options[0].assignments else None
+    if question_id == "failure":
+        if design is None:
+            return Text("as the design standard proposes")
+        return LEVEL_TITLES[asked_failure_level(project, design)[0]]
+    return _ASSUMPTIONS.get(question_id)
+
+
+def _describe_reading(doubt: DoubtfulAnswer) -> Text:
+    question = form_questions().get(doubt.question)
+    if question is not None and doubt.reading in question.options:
+        return question.options[doubt.reading]
+    try:
+        number = Decimal(doubt.reading)
+        return plain_size(int(number)) if doubt.question == "disk" else Text("{n:number}", n=number)
+    except (InvalidOperation, ValueError, OverflowError):
+        return Text("{text}", text=doubt.reading[:_MAX_QUOTE])
+
+
+def _describe(project: Project, doubt: DoubtfulAnswer, design: Design | None) -> Text:
+    quote = _quote(doubt)
+    if doubt.kind == "read-as":
+        return Text("{quote}; read as {value}", quote=quote, value=_describe_reading(doubt))
+    if doubt.kind == "conflict" and doubt.question == "guests":
+        return Text("{quote}, but the list has {value}; the list is used", quote=quote, value=_describe_reading(doubt))
+    if doubt.kind == "conflict":
+        text = Text("{value}, which does not suit two sites that take over by themselves")
+        return text.filled(value=_describe_reading(doubt))
+    if doubt.kind == "overruled":
+        return Text("{quote}; not used, because a list or a count is more exact", quote=quote)
+    if doubt.kind == "not-used":
+        return Text("{quote}; not used, because it does not apply with the other answers", quote=quote)
+    assumption = _assumption(project, doubt.question, design)
+    if assumption is None:
+        return Text("{quote}; not understood, and not used", quote=quote)
+    return Text("{quote}; assumed: {option}", quote=quote, option=assumption)
