@@ -164,6 +164,14 @@ def _send_order(
     )
 
 
+def _write_questionnaire(own: OwnFiles, path: Path, language: Language) -> None:
+    from wizard.flow.export_options import Order
+    from wizard.flow.questionnaire.blank import write_questionnaire
+    from wizard.flow.quoting import brand_of
+
+    write_questionnaire(path, language, brand_of(own.with_branding(Order())), own.checked_sizer().catalogue.currency)
+
+
 def _write_pdf(run: TaskRunner, own: OwnFiles, offer: Offer, language: Language, order: Order) -> bytes:
     from wizard.flow.quoting import order_pdf
 
@@ -217,6 +225,7 @@ def build_services(store: _SettingsStore | None = None) -> Services:
         write_order=partial(_write_order, run, own),
         send_order=partial(_send_order, run, own),
         export_revision=restore_sent_files,
+        write_questionnaire=partial(_write_questionnaire, own),
         write_pdf=partial(_write_pdf, run, own),
         read_project=open_project,
         write_project=write_project,

@@ -179,6 +179,7 @@ def services(sizer: Callable[[Project, date], Assessment] = size) -> Services:
         complete_offer=lambda offer, record, order: offer,
         warm_up=lambda: None,
         write_order=write_order,
+        write_questionnaire=lambda path, language: None,
         write_pdf=write_pdf,
         send_order=send_order,
         export_revision=restore_sent_files,

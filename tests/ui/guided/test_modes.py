@@ -277,6 +277,7 @@ def _leaf_field_paths(model: Any, path: str = "") -> list[str]:
             "tender_sections",
             "tender_marks",
             "tender_schedule",
+            "customer_answers",
             "handover",
             "configuration",
         ):

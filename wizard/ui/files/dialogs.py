@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Callable, Mapping, Sequence
 from enum import Enum, auto
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, Final
@@ -23,13 +23,13 @@ from PySide6.QtWidgets import (
     QWidget,
 )
 
-from wizard.model.values.text import Text
+from wizard.model.values.text import Language, Text
 from wizard.paths import SHARE_PATIENCE_SECONDS, check_path
 from wizard.persistence.home import PROJECT_FOLDER_SETTING
 from wizard.persistence.log import write_log
 from wizard.persistence.project_folders import PROJECT_SUFFIX as PROJECT_SUFFIX
 from wizard.ui.help.bug_report import BugReportDialog, format_bug_report
-from wizard.ui.text.i18n import localise, tr
+from wizard.ui.text.i18n import current_language, localise, tr
 from wizard.ui.theme import apply_style_sheet
 
 if TYPE_CHECKING:
@@ -105,7 +105,9 @@ class Dialogs:
 
     def ask_project_to_open(self, parent: QWidget) -> Path | None:
         """Ask for a project file."""
-        filters = f"{tr('Projects')} (*{PROJECT_SUFFIX} *.json *.pdf);;{tr('All files')} (*)"
+        filters = (
+            f"{tr('Projects and questionnaires')} (*{PROJECT_SUFFIX} *.json *.pdf *.xlsx *.xls);;{tr('All files')} (*)"
+        )
         return self._ask_file_to_open(parent, tr("Open project"), filters, _SAVE_FOLDER)
 
     def ask_project_save_path(self, parent: QWidget, default_name: str) -> Path | None:
@@ -161,6 +163,25 @@ class Dialogs:
         default_path = str(Path(self._start_folder(_SAVE_FOLDER), default_name))
         name, _ = QFileDialog.getSaveFileName(parent, tr("Save the report"), default_path, "PDF (*.pdf)")
         return self._accept_file(name, _SAVE_FOLDER)
+
+    def ask_questionnaire(
+        self, parent: QWidget, names: Mapping[str, str], language: Callable[[str], Language]
+    ) -> tuple[Path, str] | None:
+        """Ask for the language of a questionnaire and where to save it; ``names`` has each language by its code."""
+        title = tr("Save a questionnaire")
+        codes = list(names)
+        current = codes.index(current_language().code) if current_language().code in codes else 0
+        label = tr("Your customer fills in this workbook, and the answer opens as a project. Its language:")
+        name, is_accepted = QInputDialog.getItem(parent, title, label, list(names.values()), current, editable=False)
+        if not is_accepted:
+            return None
+        code = codes[list(names.values()).index(name)]
+        default = Path(self._start_folder(_SAVE_FOLDER), f"{Text('Questionnaire').render(language(code))}.xlsx")
+        chosen, _ = QFileDialog.getSaveFileName(parent, title, str(default), "Excel (*.xlsx)")
+        path = self._accept_file(chosen, _SAVE_FOLDER)
+        if path is None:
+            return None
+        return (path if path.suffix.casefold() == ".xlsx" else path.with_name(f"{path.name}.xlsx")), code
 
     def ask_file(self, parent: QWidget, title: str, patterns: str) -> Path | None:
         """Ask for a file matching ``patterns``, such as ``*.p12``."""

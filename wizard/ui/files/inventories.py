@@ -47,6 +47,8 @@ class _ImportRequest:
     new_project: Project | None = None
     updates: bool = False
     """Whether the list is a newer state of the imported VMs."""
+    finish: Callable[[Project], Project] | None = None
+    """Adds what came with the list, such as the answers of a questionnaire."""
 
     def apply(
         self, project: Project, inventory: Inventory, language: Language, size: SizeFunction, on: date
@@ -62,7 +64,8 @@ class _ImportRequest:
         stored = store_inventory(inventory, self.earlier).model_copy(update={"choices": self.choices})
         base = without_vms(without_plan(project), language) if self.replaces else project
         stored = with_exceptions_of(stored, base.inventory or StoredInventory())
-        return with_first_plan(add_import(base, inventory, stored, language), base, language, size, on)
+        imported = with_first_plan(add_import(base, inventory, stored, language), base, language, size, on)
+        return imported if self.finish is None else self.finish(imported)
 
 
 class FileWorker(Protocol):
@@ -91,7 +94,9 @@ class InventoryCommands(QObject):
         self._window = window
         self._files = files
 
-    def read(self, paths: list[Path], new_project: Project | None) -> None:
+    def read(
+        self, paths: list[Path], new_project: Project | None, finish: Callable[[Project], Project] | None = None
+    ) -> None:
         """Import an inventory, asking the user first if it cannot go on without an answer, or the project has VMs."""
         from wizard.flow.inventory.machine_lists import read_machine_list
         from wizard.flow.self_assessment.workload import listed_workload
@@ -99,7 +104,9 @@ class InventoryCommands(QObject):
         def start(machines: MachineList, *, replaces: bool, updates: bool = False) -> None:
             stored = None if replaces else (new_project or self._session.project).inventory
             choices = (stored or StoredInventory()).choices
-            self._import(_ImportRequest(machines, None if updates else stored, choices, replaces, new_project, updates))
+            self._import(
+                _ImportRequest(machines, None if updates else stored, choices, replaces, new_project, updates, finish)
+            )
 
         def on_read(machines: MachineList) -> None:
             groups = (new_project or self._session.project).workload.groups

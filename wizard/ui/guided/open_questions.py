@@ -2,14 +2,21 @@
 
 from __future__ import annotations
 
-from PySide6.QtCore import Signal
+from PySide6.QtCore import Qt, Signal
 
-from wizard.flow.guided.questions import SurveyQuestion, open_questions, survey_answers
-from wizard.flow.project.from_totals import count_vms_of_assumed_size
+from wizard.flow.questionnaire.open_answers import (
+    AnswerNote,
+    has_open_doubts,
+    open_notes,
+    other_notes,
+    with_doubts_checked,
+)
+from wizard.flow.results.outcome import offered_solution
+from wizard.model.values.text import Text
 from wizard.ui.guided.question_rows import QuestionRows
 from wizard.ui.state.session import Session
-from wizard.ui.text.i18n import localise, tr
-from wizard.ui.widgets.base import Card
+from wizard.ui.text.i18n import tr
+from wizard.ui.widgets.base import Card, create_button
 
 
 class OpenQuestionsCard(Card):
@@ -23,32 +30,31 @@ class OpenQuestionsCard(Card):
         self.setObjectName("open-questions")
         self.setAccessibleName(tr("Open questions"))
         self._rows = QuestionRows()
-        self._rows.question_chosen.connect(self._on_question_chosen)
+        self._rows.step_chosen.connect(self.step_chosen)
         self.add(self._rows)
+        self.checked_button = create_button(tr("I have checked the quoted answers"), "link", name="check-answers")
+        self.checked_button.clicked.connect(self._on_checked)
+        self.body.addWidget(self.checked_button, 0, Qt.AlignmentFlag.AlignLeft)
+        self._shown: tuple[list[AnswerNote], list[AnswerNote]] | None = None
+        session.assessed.connect(self.refresh)
 
     def refresh(self) -> None:
         """Show the currently open questions; hide the card if there is nothing to list."""
-        self._rows.clear()
         project = self._session.project
-        unknown = open_questions(project)
-        remarks = survey_answers(project)
-        assumed = count_vms_of_assumed_size(project)
-        self.setVisible(bool(unknown or remarks or assumed))
-        if unknown or assumed:
-            self._rows.add_heading(tr("Open questions"))
-        if assumed:
-            self._rows.add_row(tr("How large are the VMs?"), tr("sizes assumed for {n:VM|VMs}", n=assumed))
-        for question, option in unknown:
-            self._add_question(question, tr("unknown; assumed: {option}", option=option.text))
-        if remarks:
-            self._rows.add_heading(tr("Other answers from the customer"))
-        for text, answer in remarks:
-            self._rows.add_row(localise(text), localise(answer))
+        questions = open_notes(project, offered_solution(self._session.assessment))
+        others = other_notes(project)
+        self.setVisible(bool(questions or others))
+        self.checked_button.setVisible(has_open_doubts(project))
+        if (questions, others) == self._shown:
+            return
+        self._shown = questions, others
+        self._rows.clear()
+        for heading, notes in ((tr("Open questions"), questions), (tr("Other answers from the customer"), others)):
+            if notes:
+                self._rows.add_heading(heading)
+            for note in notes:
+                self._rows.add_note(note)
 
-    def _on_question_chosen(self, question: SurveyQuestion) -> None:
-        self.step_chosen.emit(question.step)
-
-    def _add_question(self, question: SurveyQuestion, status: str) -> None:
-        name = tr("Answer: {question}", question=question.text)
-        status_label = self._rows.add_linked_row(question, status, tr("Answer now"), name)
-        status_label.setProperty("level", "warning")
+    def _on_checked(self) -> None:
+        self._session.apply_change(with_doubts_checked(self._session.project), Text("Open questions"))
+        self.refresh()

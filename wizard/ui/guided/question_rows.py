@@ -5,10 +5,10 @@ from __future__ import annotations
 from typing import Final
 
 from PySide6.QtCore import Qt, QTimer, Signal
-from PySide6.QtWidgets import QGridLayout, QLabel, QWidget
+from PySide6.QtWidgets import QGridLayout, QWidget
 
-from wizard.flow.guided.questions import SurveyQuestion
-from wizard.ui.text.i18n import localise
+from wizard.flow.questionnaire.open_answers import AnswerNote
+from wizard.ui.text.i18n import localise, tr
 from wizard.ui.widgets.base import clear_layout, create_button, create_label, show_immediately
 
 _ALIGN_TOP: Final = Qt.AlignmentFlag.AlignTop
@@ -19,7 +19,7 @@ _LINK_TOP_PADDING: Final = 4
 class QuestionRows(QWidget):
     """A grid of questions whose columns line up whether or not a row has a link."""
 
-    question_chosen = Signal(object)
+    step_chosen = Signal(object)
 
     def __init__(self) -> None:
         super().__init__()
@@ -27,8 +27,8 @@ class QuestionRows(QWidget):
         self._grid.setContentsMargins(0, 0, 0, 0)
         self._grid.setHorizontalSpacing(16)
         self._grid.setVerticalSpacing(4)
-        self._grid.setColumnStretch(0, 3)
-        self._grid.setColumnStretch(1, 2)
+        self._grid.setColumnStretch(0, 2)
+        self._grid.setColumnStretch(1, 3)
 
     def clear(self) -> None:
         """Remove all rows."""
@@ -40,23 +40,22 @@ class QuestionRows(QWidget):
         self._grid.addWidget(heading, self._grid.rowCount(), 0, 1, 3)
         show_immediately(heading)
 
-    def add_row(self, question: str, note: str) -> QLabel:
-        """Add a question with a note and return the note's label."""
+    def add_note(self, note: AnswerNote) -> None:
+        """Add a question with its note. One that has a step gets a link to it."""
         row = self._grid.rowCount()
-        note_label = create_label(note, "quiet", wrap=True)
+        question = localise(note.question)
+        note_label = create_label(localise(note.note), "quiet", wrap=True)
+        if note.step is not None:
+            note_label.setProperty("level", "warning")
         for column, widget in enumerate((create_label(question, wrap=True), note_label)):
             widget.setContentsMargins(0, _LINK_TOP_PADDING, 0, 0)
             self._grid.addWidget(widget, row, column, _ALIGN_TOP)
             show_immediately(widget)
-        return note_label
-
-    def add_linked_row(self, question: SurveyQuestion, note: str, link_text: str, accessible_name: str) -> QLabel:
-        """Add a question with a link to its step; ``accessible_name`` describes the link's target."""
-        note_label = self.add_row(localise(question.text), note)
-        link_button = create_button(link_text, "link")
-        link_button.setAccessibleName(accessible_name)
+        if note.step is None:
+            return
+        link_button = create_button(tr("Answer now"), "link")
+        link_button.setAccessibleName(tr("Answer: {question}", question=question))
         # Showing the step deletes this row, so emit only after the click has been handled.
-        link_button.clicked.connect(lambda: QTimer.singleShot(0, self, lambda: self.question_chosen.emit(question)))
-        self._grid.addWidget(link_button, self._grid.rowCount() - 1, 2, _ALIGN_TOP)
+        link_button.clicked.connect(lambda: QTimer.singleShot(0, self, lambda: self.step_chosen.emit(note.step)))
+        self._grid.addWidget(link_button, row, 2, _ALIGN_TOP)
         show_immediately(link_button)
-        return note_label

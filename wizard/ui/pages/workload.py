@@ -13,6 +13,7 @@ from wizard.flow.guided.steps import StepId, workload_totals
 from wizard.flow.inventory.vm_search import VmSearch
 from wizard.flow.project.from_totals import find_average_groups
 from wizard.flow.project.given_hardware import with_hardware_instead_of_totals
+from wizard.flow.questionnaire.open_answers import describe_origin
 from wizard.model.values.text import Text
 from wizard.ui.guided.open_questions import OpenQuestionsCard
 from wizard.ui.inventory.guest_columns import default_guest_group, guest_columns
@@ -29,7 +30,7 @@ from wizard.ui.pages.page import Page
 from wizard.ui.runtime.scheduler import WorkSteps
 from wizard.ui.state.session import Session
 from wizard.ui.text import i18n
-from wizard.ui.text.i18n import tr
+from wizard.ui.text.i18n import localise, tr
 from wizard.ui.widgets.base import create_button, create_label
 from wizard.ui.widgets.exclusive_sections import ExclusiveSections, TabSection
 from wizard.ui.widgets.fields.project_fields import ConditionalFields, MoreSection, ProjectFields
@@ -211,6 +212,7 @@ class WorkloadPage(Page):
         project = self.session.project
         only_totals = project.workload.groups == find_average_groups(project)
         self._select_section(only_totals=only_totals)
+        self.set_lead(localise(describe_origin(project)))
         yield from super().refresh_in_steps()
         can_type = only_totals or any(path.startswith(TOTALS_PATH) for path in self.session.drafts)
         self._totals_editor.setVisible(can_type)

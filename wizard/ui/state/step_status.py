@@ -14,6 +14,7 @@ from wizard.flow.guided.steps import (
     shown_steps,
     step_for_field,
 )
+from wizard.flow.questionnaire.open_answers import customer_problems
 from wizard.model.values.text import Text
 from wizard.ui.state.session import Session
 from wizard.ui.state.undo import InputDraft
@@ -31,7 +32,10 @@ def step_problems(session: Session, step: WizardStep) -> list[StepProblem]:
         if _is_shown_at(session, path, step) and not draft.is_being_typed
     ]
     from_step = step.problems(session.project, session.assessment)
-    result += from_step if session.plain else from_step + open_question_problems(session.project, step.id)
+    result += from_step
+    if not session.plain:
+        result += open_question_problems(session.project, step.id)
+        result += customer_problems(session.project, step.id)
     # An unreadable catalogue is no fault of any step, and has its own warning above them.
     if not any(problem.blocking for problem in from_step) and not session.services.own_files.lacks_prices:
         result += [

@@ -1,0 +1,41 @@
+"""A returned questionnaire, and the report of a self-assessment, as the partner opens them."""
+
+from dataclasses import replace
+
+import pytest
+
+from tests.support.commands import run_command
+from tests.support.days import DAY
+from tests.support.questionnaires import fill_questionnaire
+from tests.support.ui import fakes
+from wizard.app import build_services
+from wizard.flow.project.opening import open_project
+from wizard.flow.questionnaire.open_answers import describe_origin, open_notes
+
+pytestmark = pytest.mark.slow
+
+
+@pytest.mark.parametrize("vms", [(), [["web", 2, 8, 100], ["db", 4, 32, 500]]])
+def test_a_returned_form_opens_on_workload_with_its_open_questions(open_window, tmp_path, vms):
+    form = fill_questionnaire(tmp_path / "form.xlsx", {"company": "Example Ltd", "guests": 2, "growth": "a lot"}, vms)
+    person = open_window(replace(build_services(), today=lambda: DAY), fakes.Answers())
+    person.window.files.load_project(form)
+    person.qtbot.waitUntil(lambda: bool(person.session.project.workload.groups), timeout=30_000)
+    person.wait()
+    assert (person.session.path, person.session.plain, person.session.dirty) == (None, False, True)
+    words = person.words()
+    assert "From the questionnaire of Example Ltd." in words
+    assert "“a lot”; assumed: hardly, or not at all" in words
+    assert "unknown; assumed: Automatic restart" in words or "unknown; assumed: No automatic restart" in words
+
+
+def test_the_report_of_a_self_assessment_shows_what_nobody_asked(tmp_path):
+    form = fill_questionnaire(tmp_path / "form.xlsx", {"guests": 12, "layout": "rooms"})
+    run_command("quote", form, "--document", "self-assessment", "--out", tmp_path, "--on", DAY)
+    project = open_project(next(tmp_path.glob("*.pdf")))
+    assert "self-assessment" in str(describe_origin(project))
+    assert [str(note.question) for note in open_notes(project)][1:] == [
+        "How fast are your IT needs growing?",
+        "How fast is the link between the two sites?",
+        "What if a server fails?",
+    ]
