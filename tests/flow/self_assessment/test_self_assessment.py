@@ -5,7 +5,6 @@ from __future__ import annotations
 import random
 from dataclasses import replace
 from decimal import Decimal
-from math import ceil
 
 import pytest
 
@@ -16,6 +15,7 @@ from tests.support.documents.once import pdf
 from tests.support.documents.reading import pdf_text
 from wizard.documents.offer.document import offer_document
 from wizard.documents.offer.plain_language import describe_greater_site_loss, plain_backup
+from wizard.flow.configurator.keeping import is_fixed_or_priced, keeping_design
 from wizard.flow.export.revisions import freeze_revision
 from wizard.flow.guided.questions import (
     answer_question,
@@ -28,15 +28,18 @@ from wizard.flow.project.applications import with_default_applications
 from wizard.flow.project.from_totals import WorkloadTotals, infer_totals, sized_totals, with_totals
 from wizard.flow.project.site_layout import with_main_layout, with_site_guest_count, with_site_layout
 from wizard.flow.results.outcome import estimate_price
-from wizard.flow.self_assessment.alternatives import Alternative, describe_reserves
+from wizard.flow.scenarios.failure_levels import price_level
+from wizard.flow.scenarios.purchases import keeps_nodes
 from wizard.flow.self_assessment.result import SelectableResult, assess_choices, branches_restart, running_estimate
+from wizard.flow.self_assessment.standby import with_hourly_backups
+from wizard.flow.self_assessment.trade_offs import describe_reserves
 from wizard.flow.self_assessment.workload import with_staff_size, without_list
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.inputs.answers import with_answers
 from wizard.model.inputs.project import Project
 from wizard.model.sales.self_assessment import PriceEstimate
 from wizard.model.values.durations import approximate_duration, approximate_period
-from wizard.model.values.text import ENGLISH, Text
+from wizard.model.values.text import ENGLISH
 from wizard.model.values.units import GIB, TB
 from wizard.persistence.languages import language
 
@@ -62,7 +65,7 @@ def check_selecting_gives_the_shown_price(selectable: SelectableResult) -> None:
     ("total", "price", "verdict"),
     [
         ("39333", "39,300", "within"),
-        ("39999.40", "39,999", "within"),
+        ("39999.40", "40,000", "within"),
         ("40000", "40,000", "within"),
         ("40012", "40,010", "10 EUR over"),
         ("145149", "145,000", "105,000 EUR over"),
@@ -117,8 +120,7 @@ def test_a_low_budget_gets_the_relaxations_of_expert_mode_on_paper_too() -> None
     result = selectable.result
     assert [choice.estimate.fits for choice in result.choices] == [True, False, False]
     assert result.selected.key == "lossless", "a budget that cannot be met lowers nothing"
-    assert str(result.concessions[0].text) == "Backup on your own machine"
-    assert "You provide the machine" in str(result.concessions[0].consequence)
+    assert str(result.concessions[0].text) == "Backups: To a provider", "a tile of the page comes first"
     check_selecting_gives_the_shown_price(selectable)
     assert [str(problem.text) for problem in PLAIN_STEPS[1].problems(project, assessment)] == ["Budget: not enough"]
     offer = replace(make_offer(project, assessment, on=DAY), assessed_choices=result)
@@ -218,25 +220,83 @@ def test_sold_size_uses_decimal_units() -> None:
 
 
 @pytest.mark.slow
-def test_a_short_budget_is_told_the_gap_to_the_cheapest_design() -> None:
+def test_a_short_budget_is_told_the_lowest_price_of_its_choice() -> None:
     selectable = choices_for(with_answers(TWELVE, {"budget.net": 20_000}))
     result = selectable.result
-    cheapest = result.cheapest
-    raised = estimate_price(SIZER.size(selectable.projects["cheapest"], DAY, offered_only=True))
-    assert raised == replace(cheapest, budget_net=ceil(cheapest.total_net))
-    assert cheapest.total_net < result.selected.estimate.total_net
-    gap = f"{cheapest.rounded - 20_000:,.0f} EUR"
     assert str(result.shortfall) == (
         "“No automatic restart” fits your budget. "
-        f"With the simplest parts, “Automatic restart, some data loss” is about {gap} over your budget."
+        "Your choice is about 19,600 EUR over your budget. With trade-offs, it costs about 38,800 EUR."
     )
-    at_the_limit = choices_for(selectable.projects["cheapest"])
-    over_again = choices_for(at_the_limit.projects["backup-both"])
-    assert not over_again.result.selected.estimate.fits
-    assert estimate_price(SIZER.size(over_again.projects["cheapest"], DAY, offered_only=True)).fits
-    other_backup = at_the_limit.projects["backup-hosted"]
-    assert str(choices_for(other_backup).result.selected.note) == "Smaller reserves, because of your budget"
-    assert str(cheapest.budget_note) == f"{gap} over your budget"
+    assert [str(note) for note in result.selected.price_notes] == ["From 38,800 with smaller reserves"]
+    raised = choices_for(selectable.projects["cheapest"]).result.selected
+    assert (raised.key, raised.estimate.total_net) == ("lossless", result.selected.lowest.estimate.total_net)
+    assert raised.estimate.fits
+    assert raised.estimate.budget_net % 100 == 0
+
+
+@pytest.mark.slow
+def test_a_cheaper_backup_leaves_money_for_the_full_servers() -> None:
+    unlimited = choices_for(choices_for(TWELVE).projects["takeover"])
+    reduced = choices_for(with_answers(unlimited.projects["takeover"], {"budget.net": 32_000}))
+    assert str(reduced.result.selected.note) == "Because of your budget: smaller reserves"
+    provider = reduced.result.backups[0]
+    assert provider.estimate.total_net == unlimited.result.backups[0].estimate.total_net
+    assert str(provider.consequence) == "The price includes better equipped servers."
+    assert [choice.note for choice in choices_for(reduced.projects[provider.key]).result.choices[:2]] == [None, None]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("partner", ["fixed", "margin", "sent"])
+def test_a_backup_choice_keeps_the_hardware_of_a_partner(partner: str) -> None:
+    answers = {"budget.net": 30_000, "availability.rpo_minutes": 15, "offer.vendor": "Example Systems"}
+    deal = Deal(with_answers(TWELVE, answers))
+    if partner == "fixed":
+        project = with_answers(deal.project, {"configuration": deal.hardware})
+    elif partner == "margin":
+        project = with_answers(keeping_design(deal.project, deal.assessment), {"offer.margin_percent": 20})
+    else:
+        project = freeze_revision(deal.project, make_offer(deal.project, deal.assessment, on=DAY), ENGLISH)
+    assert is_fixed_or_priced(project)
+    for place in choices_for(project).result.backups:
+        assert keeps_nodes(place.design, deal.design)
+        assert place.consequence is None
+
+
+@pytest.mark.slow
+def test_a_dearer_and_less_safe_choice_is_shown_only_if_it_is_selected() -> None:
+    project = with_main_layout(with_totals(new_project(), WorkloadTotals(60), ENGLISH), "rooms", ENGLISH)
+    assert [choice.key for choice in choices_for(project).result.choices] == ["smaller", "lossless"]
+    chosen = choices_for(price_level("takeover", Deal(project).pricer).project).result
+    assert [choice.key for choice in chosen.choices] == ["smaller", "takeover", "lossless"]
+    assert str(chosen.selected.advice) == "“Smaller reserves” costs less and protects you better."
+
+
+@pytest.mark.slow
+def test_the_standby_site_gets_hourly_backups_unless_someone_has_decided() -> None:
+    deal = Deal(with_main_layout(TWELVE, "standby", ENGLISH))
+    _, hourly = with_hourly_backups(deal.project, deal.assessment, SIZER.size, DAY)
+    assert (hourly.offer_total_net, hourly.chosen.recovery.site_rpo_minutes) == (deal.total, 180)
+    for answers in ({"availability.site_rpo_minutes": 2_880}, {"configuration": deal.hardware}):
+        decided = Deal(with_answers(deal.project, answers))
+        assert with_hourly_backups(decided.project, decided.assessment, SIZER.size, DAY)[0] is decided.project
+
+    def size_at_a_higher_price(project, on, **options):
+        return replace(SIZER.size(project, on, **options), offer_total_net=deal.total + 1)
+
+    assert with_hourly_backups(deal.project, deal.assessment, size_at_a_higher_price, DAY)[0] is deal.project
+
+
+@pytest.mark.slow
+def test_the_report_of_two_rooms_names_their_link() -> None:
+    deal = Deal(with_main_layout(TWELVE, "rooms", ENGLISH))
+    offer = replace(
+        make_offer(deal.project, deal.assessment, on=DAY), assessed_choices=choices_for(deal.project).result
+    )
+    text = str(offer_document(offer, ENGLISH, edition="self-assessment").blocks).replace("\\xa0", " ")
+    for words in ("two separate cable routes", "of the link between the sites", "unless it affects both sites"):
+        assert words in text
+    assert "Your Internet line must send" not in text
+    assert "(chosen)" not in text, "the protection is only assumed"
 
 
 @pytest.mark.slow
@@ -294,5 +354,4 @@ def test_a_choice_says_that_the_budget_has_dropped_its_backup_copy() -> None:
     deal = deal_of(6, "standby", availability__rpo_minutes=15, availability__site_rpo_minutes=30)
     deal.answer({"budget.net": int(deal.total) - 8_000})
     assert deal.design.backup_copy == "dropped"
-    offered = Alternative("takeover", Text("Offer"), deal.project, deal.assessment, deal.design)
-    assert "no copy of the backups" in str(describe_reserves(offered)).lower()
+    assert "no copy of the backups" in str(describe_reserves(deal.project, deal.assessment, deal.design))

@@ -185,7 +185,9 @@ def test_a_choice_changes_the_project(customer: Person) -> None:
     before = customer.session.project
     prices = show_choices(customer)
     verdict = customer.found(QLabel, "budget-verdict")
-    assert verdict.text().endswith("EUR over your budget.")
+    assert "EUR over your budget. With trade-offs, it costs about" in verdict.text()
+    lowest = re.findall(r"[\d,]+(?= EUR)", verdict.text())[-1]
+    assert f"From {lowest} with smaller reserves" in customer.words()
     assert customer.window.view.stack.currentWidget().verticalScrollBar().value() == 0
     for key, price in zip(("basic", "takeover"), prices, strict=False):
         customer.click(customer.found(QPushButton, f"choose-{key}"))
@@ -199,6 +201,27 @@ def test_a_choice_changes_the_project(customer: Person) -> None:
     customer.click(customer.found(QPushButton, "choose-cheapest"))
     show_choices(customer)
     assert 34_000 < customer.session.offer_total() <= customer.session.project.budget.net
+
+
+def test_two_sites_learn_their_link_and_the_standby_site_gets_hourly_backups(customer: Person) -> None:
+    enter_server_count(customer, 12)
+    customer.wait()
+    one_site = customer.session.project
+    customer.click(customer.found(QPushButton, "layout-standby"))
+    customer.wait()
+    customer.go(StepId.DESIGN)
+    show_choices(customer)
+    assert "Up to 3 hours of changes may be lost" in customer.words()
+    assert re.search(r"At least \d+ Mbit/s", customer.words())
+    customer.session.undo()
+    customer.wait()
+    assert customer.session.project is one_site
+    customer.go(StepId.WORKLOAD)
+    customer.click(customer.found(QPushButton, "layout-rooms"))
+    customer.go(StepId.DESIGN)
+    show_choices(customer)
+    assert "At least 10 Gbit/s" in customer.words()
+    assert "the link between the sites and growth." in customer.words()
 
 
 def test_six_branches_need_no_table_and_every_placeholder_is_what_is_sized(customer: Person) -> None:

@@ -19,13 +19,16 @@ from wizard.model.results.assessment import Assessment
 from wizard.model.results.backup import OffsiteCopy, ProviderLine
 from wizard.model.results.design import Design
 from wizard.model.results.loads import growth_parameters
+from wizard.model.results.location import mbps_between
 from wizard.model.results.missing_copy import describe_missing_copy
 from wizard.model.results.site_loss import site_failovers
 from wizard.model.sales.offer import Offer, blocker_notice
 from wizard.model.sales.self_assessment import DesignChoice
 from wizard.model.values.durations import approximate_duration
 from wizard.model.values.text import Text
+from wizard.model.values.units import GB, MB
 
+SITE_LINK_TITLE: Final = Text("Link between the sites")
 _TOPOLOGY_DESCRIPTIONS: Final[Mapping[str, Text]] = {
     Topology.SINGLE_DISK: Text(
         "One server with a single disk. If it fails, you have to wait for the repair and restore."
@@ -155,6 +158,23 @@ def describe_site_failure(design: Design) -> Text | None:
     return None
 
 
+def describe_site_link(design: Design) -> Text | None:
+    """Return the bandwidth that a design needs between its two sites; None with one site."""
+    links = [link for location in design.locations for link in location.links if link.purpose == "cluster"]
+    if cluster_mbps := max((link.mbps_needed or 0 for link in links), default=0):
+        gbps = Fraction(cluster_mbps * MB, GB)
+        return Text("At least {gbps:number} Gbit/s, over two separate cable routes", gbps=gbps)
+    if links:
+        return Text("A fast link, over two separate cable routes")
+    standby = design.standby
+    if standby is None or standby.site is None:
+        return None
+    # With branches, each has a link of its own to the standby site. The busiest one is named.
+    needs = (sum(mbps_between(design.locations, link.site, standby.site)) for link in standby.links)
+    mbps = max(needs, default=0)
+    return Text("At least {mbps:number} Mbit/s", mbps=mbps) if mbps else None
+
+
 def describe_greater_site_loss(choice: DesignChoice, choices: Iterable[DesignChoice]) -> Text | None:
     """Warn if the loss of a site costs more data than with a cheaper choice, which nobody would expect."""
     own = _lost_with_site(choice)
@@ -165,7 +185,12 @@ def describe_greater_site_loss(choice: DesignChoice, choices: Iterable[DesignCho
 
 
 def _lost_with_site(choice: DesignChoice) -> Fraction | int | None:
-    failovers = () if choice.design is None else site_failovers(choice.design)
+    return None if choice.design is None else minutes_lost_with_site(choice.design)
+
+
+def minutes_lost_with_site(design: Design) -> Fraction | int | None:
+    """Return the data loss if a site is lost; None unless another site takes over."""
+    failovers = site_failovers(design)
     return failovers[0].rpo_minutes if failovers else None
 
 
@@ -208,16 +233,28 @@ def plain_backup(design: Design) -> PlainBackup:
         )
     if copies is not None and copies.offsite:
         upload = None if line is None else _describe_upload(design, line)
-        return PlainBackup(place, Text("The backups survive a fire or theft."), True, upload, restore)
+        fire = Text("The backups survive a fire or theft.")
+        if _copies_to_other_room(design, line):  # The two rooms may be in one building.
+            fire = Text("The backups survive a fire or theft, unless it affects both sites.")
+        return PlainBackup(place, fire, True, upload, restore)
     if copies is not None and copies.has_portable_media:
         place = Text("{place}, and to tapes or disks", place=place)
     return PlainBackup(place, _describe_fire_risk(design, line), restore=restore)
+
+
+def _copies_to_other_room(design: Design, line: OffsiteCopy | ProviderLine | None) -> bool:
+    servers = design.configuration.backup
+    has_second_server = servers is not None and servers.locations > 1
+    has_rooms = bool(design.has_nodes and design.main.design.rooms)
+    return has_second_server and has_rooms and design.standby is None and not isinstance(line, ProviderLine)
 
 
 def _describe_upload(design: Design, line: OffsiteCopy | ProviderLine) -> Text:
     text = Text("Your Internet line must send {mbps:number} Mbit/s.")
     if design.standby is not None and (design.standby.method != "backup-sync" or isinstance(line, ProviderLine)):
         text = Text("They need {mbps:number} Mbit/s on top of the copying to the standby site.")
+    elif design.standby is not None or _copies_to_other_room(design, line):
+        text = Text("They need {mbps:number} Mbit/s of the link between the sites.")
     return text.filled(mbps=line.mbps_needed)
 
 

@@ -28,10 +28,12 @@ from wizard.documents.offer.notices import blocker_notes, missed_requirement_not
 from wizard.documents.offer.parties import build_opening
 from wizard.documents.offer.picture import picture_blocks
 from wizard.documents.offer.plain_language import (
+    SITE_LINK_TITLE,
     describe_branch_failure,
     describe_greater_site_loss,
     describe_growth,
     describe_site_failure,
+    describe_site_link,
     describe_sites,
     estimate_notice,
     plain_backup,
@@ -127,8 +129,6 @@ def _budget_notes(source: DocumentSource, result: SelfAssessment) -> Iterator[Bl
     if result.shortfall is None:
         return
     texts = []
-    if result.cheapest is not None and result.cheapest.total_net < result.selected.estimate.total_net:
-        texts.append(Text("With simpler parts, the price would be {price}.", price=result.cheapest.price))
     for way in result.concessions:
         texts.append(Text("“{title}”: {price}.", title=way.text, price=way.estimate.price))
         texts += filter(None, [way.consequence])
@@ -140,7 +140,11 @@ def _choice_table(source: DocumentSource, result: SelfAssessment) -> Table:
     columns = [Column("", weight=0.85, muted=True)]
     for choice in result.choices:
         is_chosen = choice is result.selected
-        title = Text("{title} (chosen)", title=choice.title) if is_chosen else choice.title
+        title = choice.title
+        if is_chosen and result.is_protection_assumed:
+            title = Text("{title} (assumed)", title=title)
+        elif is_chosen:
+            title = Text("{title} (chosen)", title=title)
         columns.append(Column(render(title), is_framed=is_chosen))
     facts = [_choice_facts(choice, result.choices) for choice in result.choices]
     rows = []
@@ -159,13 +163,15 @@ def _choice_facts(choice: DesignChoice, choices: Sequence[DesignChoice]) -> dict
     can_promise = design.has_nodes and not design.blockers and design.recovery.shortfall is None
     failure = ServerFailure.of(design) if can_promise else None
     site_loss = list(filter(None, (describe_site_failure(design), describe_greater_site_loss(choice, choices))))
+    notes = list(filter(None, (*choice.price_notes, choice.advice)))
     return {
         Text("Physical servers"): Text("{n}", n=design.node_count),
         Text("If one fails, work stops"): None if failure is None else failure.duration,
         Text("Work that is lost"): None if failure is None else failure.lost_work,
         Text("In a branch"): None if failure is None else describe_branch_failure(design),
         Text("If a site is lost"): join_texts(site_loss, " ") if site_loss else None,
-        Text("Note"): choice.note,
+        SITE_LINK_TITLE: describe_site_link(design),
+        Text("Note"): join_texts(notes, ". ") if notes else None,
     }
 
 
@@ -222,7 +228,7 @@ def _other_backups(source: DocumentSource) -> Iterator[Block]:
         assert other.design is not None
         backup = plain_backup(other.design)
         price = Text("In all, {price}.", price=other.estimate.price)
-        texts = filter(None, (backup.fire, backup.upload, backup.restore, price))
+        texts = filter(None, (backup.fire, backup.upload, backup.restore, price, other.consequence))
         rows.append(Row((render(backup.place), " ".join(map(render, texts)))))
     if rows:
         yield Heading(2, render(Text("Other places for the backups")), "other-backups", front_matter=True)

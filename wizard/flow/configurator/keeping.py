@@ -73,6 +73,14 @@ def may_have_hardware_to_keep(project: Project) -> bool:
     return has_entered_prices(project.offer) or revision_to_start_from(project) is not None
 
 
+def is_fixed_or_priced(project: Project) -> bool:
+    """Return whether a partner has chosen, priced or sent the hardware, so that a self-assessment must keep it."""
+    if project.fixed_parts or may_have_hardware_to_keep(project):
+        return True
+    has_margin = any(markup_ratio(pricing) is not None for pricing in (project.offer, *project.offer.groups))
+    return has_margin and project.configuration is not None
+
+
 def keeping_priced_and_sent(edited: Project, assessed: Project, assessment: Assessment) -> Project:
     """Return an edited project in which a new budget cannot replace the shown parts that are priced or were sent.
 

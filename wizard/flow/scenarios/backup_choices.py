@@ -45,10 +45,14 @@ class BackupRow:
     removal: BackupPurchase
 
 
-def _is_complete(_before: Design, after: Design) -> bool:
+def _has_asked_backup(design: Design) -> bool:
     """Return whether a design has the backup that the answers ask for, and no other."""
-    keys = {finding.key for finding in after.findings}
-    return UNWANTED_KEY not in keys and not any(finding.omits_request for finding in after.findings)
+    keys = {finding.key for finding in design.findings}
+    return UNWANTED_KEY not in keys and not any(finding.omits_request for finding in design.findings)
+
+
+def _is_complete(_before: Design, after: Design) -> bool:
+    return _has_asked_backup(after)
 
 
 def _keeps_cluster(before: Design, after: Design) -> bool:
@@ -260,12 +264,17 @@ def chosen_place(project: Project, design: Design) -> str:
     return kinds[0] if kinds in (("backup-hosted",), ("backup-server",)) else OTHER_PLACE
 
 
+def has_place(change: PricedChange, place: Purchase) -> bool:
+    """Return whether the design after a change has its backups in a place, and nowhere else."""
+    design = change.design
+    return design is not None and chosen_place(change.project, design) == place.key and _has_asked_backup(design)
+
+
 def price_place(place: Purchase, pricer: ChangePricer) -> PricedChange | None:
     """Price a place for the backups; None if it is not possible with the offered nodes."""
     priced = price_purchase(place, pricer)
     before = pricer.assessment.chosen
     after = priced.design
-    if before is None or after is None or chosen_place(priced.project, after) != place.key:
+    if before is None or after is None or not has_place(priced, place):
         return None
-    has_same_nodes = keeps_nodes(before, after) and keeps_nodes(after, before)
-    return priced if has_same_nodes and _is_complete(before, after) else None
+    return priced if keeps_nodes(before, after) and keeps_nodes(after, before) else None

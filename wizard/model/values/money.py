@@ -98,10 +98,10 @@ TaxRate = Annotated[
 """A tax rate in percent. Combined sales taxes in the United States have up to four decimals."""
 
 
-def round_to_digits(amount: Decimal, digits: int) -> Decimal:
+def round_to_digits(amount: Decimal, digits: int, rounding: str | None = None) -> Decimal:
     """Round an amount to significant digits, but at least to whole units."""
     step = Decimal(10) ** max(amount.adjusted() + 1 - digits, 0)
-    return (amount / step).to_integral_value() * step
+    return (amount / step).to_integral_value(rounding) * step
 
 
 Markup = Annotated[TwoPlaceDecimal, Field(ge=0, le=10_000)]

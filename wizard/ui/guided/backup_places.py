@@ -60,7 +60,7 @@ class BackupPlaces(Card):
                 _describe(tile, design, names_place=key == OTHER_PLACE)
                 tile.show_price(tr("chosen"))
             elif key in others:
-                _describe(tile, not_none(others[key].design))
+                _describe(tile, not_none(others[key].design), other_servers=others[key].consequence)
                 difference = others[key].estimate.total_net - result.selected.estimate.total_net
                 tile.show_price(localise(rounded_difference(difference)))
             else:
@@ -73,8 +73,11 @@ class BackupPlaces(Card):
         self.chosen.emit(tile.objectName())
 
 
-def _describe(tile: PricedTile, design: Design, *, names_place: bool = False) -> None:
+def _describe(
+    tile: PricedTile, design: Design, *, names_place: bool = False, other_servers: Text | None = None
+) -> None:
     backup = plain_backup(design)
     place = Text("{text}.", text=backup.place) if names_place else None
-    tile.set_description(localise(join_texts(filter(None, (place, backup.fire, backup.upload, backup.restore)), " ")))
+    sentences = (place, backup.fire, backup.upload, backup.restore, other_servers)
+    tile.set_description(localise(join_texts(filter(None, sentences), " ")))
     tile.mark_description(is_warning=not backup.survives_fire)

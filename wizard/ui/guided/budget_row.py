@@ -2,18 +2,17 @@
 
 from __future__ import annotations
 
-from math import ceil
-
 from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QFrame, QHBoxLayout, QVBoxLayout
 
 from wizard.flow.self_assessment.result import SelectableResult
+from wizard.model.values.text import Text
 from wizard.ui.text.i18n import localise, tr
 from wizard.ui.widgets.base import create_button, create_label, set_button_text, show_text
 
 
 class BudgetRow(QFrame):
-    """The gap, with a button for the cheapest design and one for the first way that is not a column."""
+    """The gap, with a button that raises the budget and one for the first saving that is not a column."""
 
     chosen = Signal(str)
 
@@ -22,7 +21,7 @@ class BudgetRow(QFrame):
         self.setProperty("role", "notice")
         self.verdict = create_label("", "label", wrap=True)
         self.verdict.setObjectName("budget-verdict")
-        self.raise_button = create_button("", name="choose-cheapest")
+        self.raise_button = create_button(tr("Raise the budget"), name="choose-cheapest")
         self.raise_button.clicked.connect(lambda: self.chosen.emit("cheapest"))
         self._way_key = ""
         self.way_button = create_button("", name="choose-way")
@@ -44,12 +43,10 @@ class BudgetRow(QFrame):
         self.setVisible(result.shortfall is not None)
         self.verdict.setText(localise(result.shortfall))
         self.raise_button.setVisible("cheapest" in shown.projects)
-        needed = result.cheapest or result.selected.estimate
-        set_button_text(self.raise_button, tr("Raise the budget to {n:number}", n=ceil(needed.total_net)))
         self.way_button.setVisible(bool(result.concessions))
         show_text(self.details, "")
         for way in result.concessions:
             self._way_key = way.key
-            set_button_text(self.way_button, tr("{title}: {n:number}", title=way.text, n=way.estimate.rounded))
-            if way.consequence is not None:
-                show_text(self.details, tr("{name}: {text}", name=way.text, text=way.consequence))
+            set_button_text(self.way_button, localise(way.text))
+            fits = Text("“{title}” fits your budget.", title=way.text)
+            show_text(self.details, " ".join(map(localise, filter(None, (fits, way.consequence)))))

@@ -9,9 +9,11 @@ from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QCheckBox, QHBoxLayout, QLabel, QWidget
 
 from wizard.documents.offer.plain_language import (
+    SITE_LINK_TITLE,
     describe_branch_failure,
     describe_greater_site_loss,
     describe_site_failure,
+    describe_site_link,
 )
 from wizard.documents.offer.server_failure import ServerFailure
 from wizard.flow.results.changes import rounded_difference
@@ -26,7 +28,7 @@ from wizard.ui.widgets.base import create_button, create_label, not_none
 from wizard.ui.widgets.column_table import LABEL_WIDTH, ColumnTable
 from wizard.ui.widgets.graphics.small_picture import SmallPicture
 
-_HEAD, _PRICE, _PICTURE, _SERVER, _BRANCH, _SITE, _PAYMENTS, _ACTION = range(8)
+_HEAD, _PRICE, _PICTURE, _SERVER, _BRANCH, _SITE, _LINK, _PAYMENTS, _ACTION = range(9)
 _MIN_SLOTS: Final = 2
 
 
@@ -53,7 +55,7 @@ class ChoiceColumns(ColumnTable):
 
     def _add_labels(self, design: Design) -> None:
         if design.has_nodes:
-            legend = tr("Each box is a server. Blue is the share in use, grey is spare.")
+            legend = tr("Each box is a server. Grey is its reserve for a failure.")
             if design.per_site:
                 legend = tr("Servers at the main site")
             label = create_label(legend, "caption", wrap=True)
@@ -71,6 +73,8 @@ class ChoiceColumns(ColumnTable):
             self._add_label(_BRANCH, Text("In a branch"))
         if describe_site_failure(design) is not None:
             self._add_label(_SITE, Text("If a site is lost"))
+        if describe_site_link(design) is not None:
+            self._add_label(_LINK, SITE_LINK_TITLE)
         self._add_label(_PAYMENTS, Text("You pay"))
 
     def _add_choice(self, number: int, choice: DesignChoice) -> None:
@@ -82,6 +86,8 @@ class ChoiceColumns(ColumnTable):
             gap = 6 if design.per_site or design.rooms else 16  # Further rows need the height.
             self._add_cell(_PICTURE, number, [picture], top=gap, bottom=gap)
             self._add_failures(number, choice, design)
+        if (link := describe_site_link(design)) is not None:
+            self._add_cell(_LINK, number, [_create_line(link)])
         self._add_cell(_PAYMENTS, number, [_create_line(choice.payments)], bottom=10)
         name = f"choose-{choice.key}"
         if choice is self._selected:
@@ -103,7 +109,11 @@ class ChoiceColumns(ColumnTable):
             verdict.setText(tr("within budget") if estimate.fits else tr("{n:number} over", n=excess))
             verdict.setProperty("level", "good" if estimate.fits else "warning")
         price = _spread(create_label(localise(estimate.price), "column-price"), verdict)
-        notes = [] if choice.note is None else [_create_line(choice.note, "caption")]
+        notes = [_create_line(note, "caption") for note in choice.price_notes]
+        if choice.advice is not None:
+            advice = _create_line(choice.advice, "caption")
+            advice.setProperty("level", "warning")
+            notes.append(advice)
         return [price, *notes]
 
     def _add_failures(self, number: int, choice: DesignChoice, design: Design) -> None:
