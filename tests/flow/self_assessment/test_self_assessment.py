@@ -354,4 +354,4 @@ def test_a_choice_says_that_the_budget_has_dropped_its_backup_copy() -> None:
     deal = deal_of(6, "standby", availability__rpo_minutes=15, availability__site_rpo_minutes=30)
     deal.answer({"budget.net": int(deal.total) - 8_000})
     assert deal.design.backup_copy == "dropped"
-    assert "no copy of the backups" in str(describe_reserves(deal.project, deal.assessment, deal.design))
+    assert "no second copy of the backups" in str(describe_reserves(deal.project, deal.assessment, deal.design))

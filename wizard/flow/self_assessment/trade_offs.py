@@ -42,7 +42,7 @@ def list_trade_offs(assessment: Assessment) -> list[Text]:
     if "subscription" in rules:
         phrases.append(Text("slower support"))
     if assessment.chosen is not None and assessment.chosen.backup_copy == "dropped":
-        phrases.append(Text("no copy of the backups"))
+        phrases.append(Text("no second copy of the backups"))
     return phrases
 
 
