@@ -1,0 +1,137 @@
+"""What a self-assessment says agrees with its figures, for each size, site layout and budget."""
+
+from __future__ import annotations
+
+import os
+import re
+from itertools import cycle, permutations, product
+
+import pytest
+
+from tests.support.days import DAY
+from wizard.documents.offer.plain_language import describe_site_link, minutes_lost_with_site, plain_backup
+from wizard.flow.guided.steps import new_project
+from wizard.flow.offers import make_offer
+from wizard.flow.project.from_totals import WorkloadTotals, with_totals
+from wizard.flow.project.site_layout import SITE_RPO_PATH, with_main_layout
+from wizard.flow.scenarios.failure_levels import LEVEL_ANSWERS, LEVEL_TITLES, achieved_failure_level
+from wizard.flow.self_assessment.result import assess_choices
+from wizard.flow.self_assessment.standby import with_hourly_backups
+from wizard.flow.self_assessment.trade_offs import support_rank
+from wizard.flow.self_assessment.workload import with_staff_size
+from wizard.flow.sizing import bundled_sizer
+from wizard.model.inputs.answers import with_answers
+from wizard.model.values.text import ENGLISH
+
+pytestmark = pytest.mark.slow
+
+SIZER = bundled_sizer()
+SIZES = ("small", "medium", 6, 12, 20, 45, 60, 80)
+LAYOUTS = ("single", "rooms", "standby")
+BUDGET_PERCENTS = (None, 90, 60)
+"""No budget, one that trade-offs usually meet, and one that is too low; in percent of the price without a budget."""
+
+
+def cases():
+    """Return all 72 cases for the full walk, or else one for each pair of layout and budget, with every size."""
+    if os.environ.get("RACKWRIGHT_FULL_WALK"):
+        return list(product(SIZES, LAYOUTS, BUDGET_PERCENTS))
+    pairs = product(LAYOUTS, BUDGET_PERCENTS)
+    return [(size, *pair) for size, pair in zip(cycle(SIZES), pairs)]
+
+
+def sized(project):
+    return SIZER.size(project, DAY, design_only=True)
+
+
+def answered(size, layout, percent):
+    if isinstance(size, str):
+        project = with_staff_size(new_project(), size, ENGLISH)
+    else:
+        project = with_totals(new_project(), WorkloadTotals(size), ENGLISH)
+    project = with_main_layout(project, layout, ENGLISH)
+    if percent is None:
+        return project
+    return with_answers(project, {"budget.net": round(int(sized(project).offer_total_net) * percent // 100, -3)})
+
+
+def rank(choice):
+    return list(LEVEL_TITLES).index(achieved_failure_level(choice.design))
+
+
+@pytest.mark.parametrize(("size", "layout", "percent"), cases())
+def test_the_statements_agree_with_the_figures(size, layout, percent):
+    project = answered(size, layout, percent)
+    project, assessment = with_hourly_backups(project, SIZER.size(project, DAY, offered_only=True), SIZER.size, DAY)
+    selectable = assess_choices(project, assessment, make_offer(project, assessment, on=DAY), SIZER.size)
+    check_order(selectable.result)
+    check_budget_bar(selectable)
+    check_backups(selectable)
+    for choice in selectable.result.choices:
+        check_note(choice, selectable.projects[choice.key])
+        check_sites(choice, selectable.projects[choice.key], layout)
+
+
+def check_order(result):
+    totals = [choice.estimate.total_net for choice in result.choices]
+    assert totals == sorted(totals)
+    for choice, other in permutations(result.choices, 2):
+        is_dearer = choice.estimate.total_net > other.estimate.total_net
+        loses_more = (minutes_lost_with_site(choice.design) or 0) >= (minutes_lost_with_site(other.design) or 0)
+        has_same_copy = choice.design.backup_copy == other.design.backup_copy
+        if is_dearer and rank(choice) < rank(other) and loses_more and has_same_copy:
+            assert choice is result.selected
+            assert choice.advice is not None
+
+
+def check_budget_bar(selectable):
+    result = selectable.result
+    selected = result.selected
+    assert (result.shortfall is None) == selected.estimate.fits
+    for choice in result.choices:
+        assert choice.lowest is None or choice.estimate.budget_net < choice.lowest.estimate.total_net
+    if result.shortfall is None:
+        return
+    shown = [selected.estimate.rounded - selected.estimate.budget_net]
+    if selected.lowest is not None:
+        shown.append(selected.lowest.estimate.rounded)
+    assert re.findall(r"\d[\d,]*", str(result.shortfall)) == [f"{amount:,.0f}" for amount in shown]
+    raised = sized(selectable.projects["cheapest"])
+    assert raised.offer_total_net <= raised.budget_net
+    assert raised.offer_total_net == (selected.lowest or selected).estimate.total_net
+    assert achieved_failure_level(raised.chosen) == achieved_failure_level(selected.design)
+    assert all(way.estimate.fits for way in result.concessions)
+    if fitting := [place.key for place in result.backups if place.estimate.fits]:
+        assert result.concessions[0].key in fitting
+
+
+def check_backups(selectable):
+    selected = selectable.result.selected
+    for place in selectable.result.backups:
+        project = selectable.projects[place.key]
+        assert project.configuration is None
+        assert sized(project).offer_total_net == place.estimate.total_net
+        assert ("protection" in str(place.consequence)) == (rank(place) != rank(selected))
+
+
+def check_note(choice, project):
+    """Compare a column with the design that has the same protection, the usual standard and no budget."""
+    level = achieved_failure_level(choice.design)
+    unlimited = with_answers(project, {**LEVEL_ANSWERS[level](project, None), "budget.net": None})
+    note = str(choice.note)
+    if choice.key != "smaller":
+        assert ("budget" in note) == (choice.estimate.total_net < sized(unlimited).offer_total_net)
+    usual = sized(with_answers(unlimited, {"preferences.standard": None})).chosen
+    assert ("slower support" in note) == (support_rank(choice.design) < support_rank(usual))
+
+
+def check_sites(choice, project, layout):
+    link = describe_site_link(choice.design)
+    if layout == "single":
+        assert link is None
+        return
+    assert ("Gbit/s" if layout == "rooms" else "Mbit/s") in str(link)
+    assert "Internet" not in str(plain_backup(choice.design).upload)
+    if layout == "standby":
+        assert minutes_lost_with_site(choice.design) <= 180
+        assert choice.estimate.total_net <= sized(with_answers(project, {SITE_RPO_PATH: None})).offer_total_net
