@@ -61,7 +61,9 @@ def answer_lines(project: Project, language: Language) -> Iterator[str]:
         if notes:
             yield f"{heading.render(language)}:"
         for note in notes:
-            yield "  " + sanitise_line(f"{note.question.render(language)} · {note.note.render(language)}")
+            yield "  " + sanitise_line(
+                " ".join(f"{note.question.render(language)} · {note.note.render(language)}".split())
+            )
 
 
 COMMANDS = {"questionnaire": CliCommand(_add_parser, _run)}

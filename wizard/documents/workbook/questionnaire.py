@@ -127,7 +127,7 @@ class _FormWriter:
         self._insert_logo(top)
         self._next_row(4)
         first = Text(
-            "Only the first question needs an answer. Fill in the yellow fields, and leave empty what you do not know."
+            "Only question 1 needs an answer. Fill in the yellow fields, and leave empty what you do not know."
         )
         second = Text("Then save this file and send it back to us. We will prepare an offer from your answers.")
         if brand.contact.email:

@@ -58,7 +58,9 @@ def form_sections(currency: str) -> tuple[FormSection, ...]:
         ),
         *_survey("distance", "site-line", "site-data-loss"),
         FormQuestion("branches", Text("How many branches have their own servers?"), kind="count"),
-        FormQuestion("branch-guests", Text("… and how many virtual servers run in each?"), kind="count"),
+        FormQuestion(
+            "branch-guests", Text("… and how many virtual servers run in each?"), Text("Leave them out above."), "count"
+        ),
         *_survey("network"),
     )
     levels = {str(level): title for level, title in LEVEL_TITLES.items()}
@@ -75,7 +77,9 @@ def form_sections(currency: str) -> tuple[FormSection, ...]:
         FormQuestion("backups", wording.BACKUP_QUESTION, backup_hint, options=places),
         *_survey("retention", "line"),
     )
-    budget_hint = Text("In {currency}, without tax, installation and Windows licences.", currency=currency)
+    budget_hint = Text(
+        "In {currency}, with subscriptions. Without tax, installation and Windows licences.", currency=currency
+    )
     remarks_hint = Text("For example, equipment or licences that you want to keep.")
     plans = (
         *_survey("growth", "years", "when", "help"),

@@ -7,6 +7,7 @@ from typing import Final
 from PySide6.QtCore import Signal
 
 from wizard.documents.offer.plain_language import plain_backup
+from wizard.flow.guided import wording
 from wizard.flow.results.changes import rounded_difference
 from wizard.flow.scenarios.backup_choices import BACKUP_PLACES, OTHER_PLACE
 from wizard.flow.self_assessment.result import SelectableResult
@@ -27,7 +28,7 @@ class BackupPlaces(Card):
     chosen = Signal(str)
 
     def __init__(self) -> None:
-        super().__init__(tr("Where do the backups go?"))
+        super().__init__(localise(wording.BACKUP_QUESTION))
         self.body.setContentsMargins(16, 10, 16, 12)
         self.body.setSpacing(6)
         titles = {place.key: place.title for place in BACKUP_PLACES} | {OTHER_PLACE: Text("As you have set it")}
