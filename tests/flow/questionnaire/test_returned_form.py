@@ -72,13 +72,13 @@ def test_each_doubt_is_quoted_with_what_was_assumed(careless):
         None,
     )
     assert notes(open_notes(careless)) == [
-        "How large are the VMs? sizes assumed for 12 VMs",
-        "How many virtual servers are there? “About 12”; read as 12",
-        "What is your budget? “40-50k”; assumed: no limit",
-        "How fast are your IT needs growing? “maybe 15 %”; assumed: hardly, or not at all",
         "How fast is the link between the two sites? 1,000 Mbit/s, "
         "which does not suit two sites that take over by themselves",
+        "How many virtual servers are there? “About 12”; read as 12",
+        "What is your budget? “40-50k”; not understood, so we assume: no limit",
+        "How fast are your IT needs growing? “maybe 15 %”; not understood, so we assume: hardly, or not at all",
         "What if a server fails? unknown; assumed: as the design standard proposes",
+        "How large are the VMs? sizes assumed for 12 VMs",
     ]
     others = "\n".join(notes(other_notes(careless)))
     for words in ("within six months", "keep our tape drive", "“a”; not used", "To a provider”; not used"):
@@ -106,9 +106,12 @@ def test_a_german_list_wins_over_the_count_and_gets_branches(tmp_path):
     project = returned_project(fill_questionnaire(tmp_path / "form.xlsx", answers, VMS, "de"))
     assert (sized_totals(project).guests, sized_totals(project).memory) == (3, 88 * GIB)
     assert (project.customer.language, project.sites[-1].count, project.availability.rpo_minutes) == ("de", 3, 0)
-    assert notes(open_notes(project))[:2] == [
+    assert notes(open_notes(project))[:4] == [
         "How many virtual servers are there? “5”, but the list has 3; the list is used",
         "How many virtual servers run in each branch? “je 2”; read as 2",
+        "How large are the VMs in the branches? not asked; "
+        "assumed: 2 vCPUs, 8 GiB of memory and 80 GiB of disk, like the smallest VM",
+        "What if a server fails in a branch? not asked; assumed: No automatic restart",
     ]
 
 
@@ -152,8 +155,9 @@ def test_an_empty_form_opens_empty_and_impossible_numbers_are_quoted(tmp_path):
         (lambda cell: read_amount(cell, "EUR"), "40k", (40_000, False)),
         (lambda cell: read_amount(cell, "EUR"), "40.000 €", (40_000, True)),
         (lambda cell: read_amount(cell, "EUR"), "40,000 USD", (None, False)),
-        (lambda cell: read_amount(cell, "EUR"), "40 Tausend", (None, False)),
-        (lambda cell: read_amount(cell, "EUR"), "60.000 brutto", (60_000, False)),
+        (lambda cell: read_amount(cell, "EUR"), "40 Tausend", (40_000, False)),
+        (lambda cell: read_amount(cell, "EUR"), "40 T€", (40_000, False)),
+        (lambda cell: read_amount(cell, "EUR"), "60.000 brutto", (None, False)),
         (lambda cell: read_choice(cell, form_questions()["layout"], {}), "Ein Standort", ("single", True)),
         (lambda cell: read_choice(cell, form_questions()["layout"], {}), "c) I think", ("standby", False)),
         (lambda cell: read_choice(cell, form_questions()["layout"], {}), "a second room", (None, False)),
@@ -161,6 +165,17 @@ def test_an_empty_form_opens_empty_and_impossible_numbers_are_quoted(tmp_path):
 )
 def test_a_field_is_read_or_left_open(read, cell, expected):
     assert tuple(read(cell)) == expected
+
+
+def test_a_figure_or_a_yes_finds_its_option_and_a_doubtful_list_is_named(tmp_path):
+    answers = {"layout": "rooms", "years": "5", "growth": 0.1, "site-line": "1 Gbit", "line": "40", "network": "Ja"}
+    vms = [*VMS, ["app01", 4, "16 MB", 100, "Linux"]]
+    project = returned_project(fill_questionnaire(tmp_path / "form.xlsx", answers, vms))
+    assert (project.workload.years, project.workload.growth_percent_per_year) == (5, 10)
+    assert (project.site_links[0].gbps, project.backup.offsite_mbps, project.existing.switch_gbps) == (1, 40, 10)
+    found = notes(open_notes(project))
+    assert found[0] == "Was the list read correctly? 1 point to check in the list below"
+    assert "does not suit two sites" in found[1]
 
 
 def test_a_form_of_format_1_still_opens():
@@ -171,7 +186,7 @@ def test_a_form_of_format_1_still_opens():
         "standby",
     )
     assert (project.customer_answers.count, project.budget.net, project.backup.keep.monthly) == (19, 250_000, 3)
-    assert [doubt.question for doubt in project.customer_answers.doubts] == ["backups"]
+    assert [doubt.question for doubt in project.customer_answers.doubts] == ["backups", "branch-size", "branch-failure"]
 
 
 @pytest.mark.slow
@@ -188,7 +203,7 @@ def test_the_commands_write_a_plain_form_and_take_it_back(tmp_path):
     result = run_command("import", form, export, "--out", tmp_path / "deal.rackwright")
     project = read_project(tmp_path / "deal.rackwright")
     assert (sized_totals(project).guests, main_layout(project)) == (2, "standby")
-    assert "“soon”; assumed: hardly, or not at all" in result.stdout
+    assert "“soon”; not understood, so we assume: hardly, or not at all" in result.stdout
     assert run_command("import", form, "--json").returncode == 0
 
     counted = fill_questionnaire(tmp_path / "counted.xlsx", {"guests": 5})

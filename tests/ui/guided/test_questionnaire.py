@@ -3,6 +3,7 @@
 from dataclasses import replace
 
 import pytest
+from PySide6.QtWidgets import QAbstractButton
 
 from tests.support.commands import run_command
 from tests.support.days import DAY
@@ -10,7 +11,9 @@ from tests.support.questionnaires import fill_questionnaire
 from tests.support.ui import fakes
 from wizard.app import build_services
 from wizard.flow.project.opening import open_project
+from wizard.flow.project.site_layout import STANDBY_RPO_MINUTES
 from wizard.flow.questionnaire.open_answers import describe_origin, open_notes
+from wizard.ui.widgets.fields.form import FormField
 
 pytestmark = pytest.mark.slow
 
@@ -25,8 +28,21 @@ def test_a_returned_form_opens_on_workload_with_its_open_questions(open_window, 
     assert (person.session.path, person.session.plain, person.session.dirty) == (None, False, True)
     words = person.words()
     assert "From the questionnaire of Example Ltd." in words
-    assert "“a lot”; assumed: hardly, or not at all" in words
+    assert "“a lot”; not understood, so we assume: hardly, or not at all" in words
     assert "unknown; assumed: Automatic restart" in words or "unknown; assumed: No automatic restart" in words
+
+
+def test_a_standby_site_gets_hourly_backups_and_answer_now_finds_the_field(open_window, tmp_path):
+    form = fill_questionnaire(tmp_path / "form.xlsx", {"guests": 12, "layout": "standby", "years": "long"})
+    person = open_window(replace(build_services(), today=lambda: DAY), fakes.Answers())
+    person.window.files.load_project(form)
+    person.qtbot.waitUntil(lambda: bool(person.session.project.workload.groups), timeout=30_000)
+    person.wait()
+    assert person.session.project.availability.site_rpo_minutes == STANDBY_RPO_MINUTES["hourly"]
+    links = person.window.findChildren(QAbstractButton)
+    next(link for link in links if link.accessibleName().startswith("Answer: How fast are your IT")).click()
+    growth = next(field for field in person.window.findChildren(FormField) if field.path.endswith("percent_per_year"))
+    person.qtbot.waitUntil(lambda: growth.isAncestorOf(person.window.focusWidget()))
 
 
 def test_the_report_of_a_self_assessment_shows_what_nobody_asked(tmp_path):
@@ -34,7 +50,7 @@ def test_the_report_of_a_self_assessment_shows_what_nobody_asked(tmp_path):
     run_command("quote", form, "--document", "self-assessment", "--out", tmp_path, "--on", DAY)
     project = open_project(next(tmp_path.glob("*.pdf")))
     assert "self-assessment" in str(describe_origin(project))
-    assert [str(note.question) for note in open_notes(project)][1:] == [
+    assert [str(note.question) for note in open_notes(project)][:-1] == [
         "How fast are your IT needs growing?",
         "How fast is the link between the two sites?",
         "What if a server fails?",

@@ -21,7 +21,7 @@ from wizard.flow.project.site_layout import (
 )
 from wizard.flow.questionnaire.form import form_questions, survey_questions
 from wizard.flow.questionnaire.open_answers import answer_state
-from wizard.flow.questionnaire.readings import Reading, read_amount, read_choice, read_count, read_size
+from wizard.flow.questionnaire.readings import Reading, read_amount, read_choice, read_count, read_figure, read_size
 from wizard.flow.questionnaire.returned import ReturnedForm
 from wizard.flow.scenarios.backup_choices import BACKUP_PLACES
 from wizard.flow.scenarios.failure_levels import LEVEL_ANSWERS
@@ -62,6 +62,7 @@ class _FormReader:
         self._language = language(form.language)
         self._doubts: dict[tuple[str, DoubtKind], DoubtfulAnswer] = {}
         self._chosen: dict[str, str] = {}
+        self._has_counted_branch_guests = False
 
     def read(self) -> Project:
         for question, path in (("company", "customer.name"), ("contact", "customer.contact")):
@@ -75,6 +76,7 @@ class _FormReader:
         for question in survey_questions():
             self._read_survey(question)
         self._note_conflicts()
+        self._note_branch_assumptions()
         self._note_changed_form()
         doubts = tuple(
             doubt.model_copy(update={"state": answer_state(self._project, doubt)}) for doubt in self._doubts.values()
@@ -106,8 +108,13 @@ class _FormReader:
         return value
 
     def _choice(self, question: str) -> str | None:
-        listed = self._form.options.get(question, {})
-        chosen = self._value(question, lambda cell: read_choice(cell, form_questions()[question], listed))
+        def read(cell: Cell) -> Reading[str]:
+            reading = read_choice(cell, form_questions()[question], self._form.options.get(question, {}))
+            if reading.value is None and question in survey_questions():
+                return read_figure(cell, survey_questions()[question])
+            return reading
+
+        chosen = self._value(question, read)
         if chosen is not None:
             self._chosen[question] = chosen
         return chosen
@@ -166,7 +173,7 @@ class _FormReader:
             self._note_unused("not-used", "branches", "branch-guests")
         elif self._apply("branches", lambda project: self._with_branches(project, branches)):
             if guests:
-                self._apply(
+                self._has_counted_branch_guests = self._apply(
                     "branch-guests",
                     lambda project: with_site_guest_count(project, _branch_row(project), guests, self._language),
                 )
@@ -214,6 +221,14 @@ class _FormReader:
         for question, keys in _AGAINST_CLOSE_SITES.items():
             if self._chosen.get(question) in keys:
                 self._doubt(question, "conflict", self._chosen[question])
+
+    def _note_branch_assumptions(self) -> None:
+        """The form only counts the VMs of a branch. Their size and their protection are our assumptions."""
+        if not self._has_counted_branch_guests:
+            return
+        self._doubt("branch-size", "not-asked")
+        if self._chosen.get("failure") != "basic":
+            self._doubt("branch-failure", "not-asked")
 
     def _note_changed_form(self) -> None:
         for question in form_questions():

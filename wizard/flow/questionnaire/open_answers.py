@@ -12,7 +12,7 @@ from wizard.flow.guided import wording
 from wizard.flow.guided.questions import is_applicable, open_questions, survey_answers
 from wizard.flow.guided.steps import StepId, StepProblem
 from wizard.flow.project.from_totals import count_vms_of_assumed_size
-from wizard.flow.project.site_layout import main_layout
+from wizard.flow.project.site_layout import main_layout, site_names
 from wizard.flow.questionnaire.form import form_questions, survey_questions
 from wizard.flow.scenarios.failure_levels import LEVEL_TITLES, asked_failure_level
 from wizard.model.inputs.answers import get_answer
@@ -25,7 +25,7 @@ from wizard.model.values.text import Text
 _MAX_QUOTE: Final = 200
 _SETTLED: Final = "checked"
 _INFORMATIVE: Final = ("not-used", "overruled")
-_UNASKED: Final = ("growth", "site-line")
+_UNASKED: Final = ("growth", "site-line", "site-data-loss")
 """The questions that change a design, and stay open if a customer has not answered them."""
 _PLACES: Final[dict[str, tuple[StepId, tuple[str, ...]]]] = {
     "company": (StepId.OFFER, ("customer.name",)),
@@ -36,6 +36,8 @@ _PLACES: Final[dict[str, tuple[StepId, tuple[str, ...]]]] = {
     "layout": (StepId.SITES, ("availability.survive_site_loss", "sites")),
     "branches": (StepId.SITES, ("sites",)),
     "branch-guests": (StepId.SITES, ("workload.groups",)),
+    "branch-size": (StepId.SITES, ("workload.groups",)),
+    "branch-failure": (StepId.SITES, ("sites",)),
     "failure": (StepId.AVAILABILITY, ("availability.ha", "availability.rpo_minutes")),
     "backups": (StepId.AVAILABILITY, ("backup.target", "backup.offsite")),
     "budget": (StepId.BUDGET, ("budget.net",)),
@@ -46,12 +48,18 @@ _TITLES: Final = {
     "guests": Text("How many virtual servers are there?"),
     "disk": Text("How much data is there?"),
     "branch-guests": Text("How many virtual servers run in each branch?"),
+    "branch-size": Text("How large are the VMs in the branches?"),
+    "branch-failure": Text("What if a server fails in a branch?"),
 }
-"""Questions whose wording in the form continues another one."""
+"""Questions whose wording in the form continues another one, or that the form does not ask."""
 _ASSUMPTIONS: Final = {
     "layout": wording.PLAIN_LAYOUT_TITLES["single"],
     "branches": Text("no branches"),
     "branch-guests": Text("none, so the branches get no hardware"),
+    "branch-failure": LEVEL_TITLES["basic"],
+    "distance": Text("as close as the design needs"),
+    "site-line": Text("as fast as the design needs"),
+    "line": Text("as fast as the design needs"),
     "backups": Text("as the design standard proposes"),
     "budget": Text("no limit"),
 }
@@ -64,6 +72,8 @@ class AnswerNote(NamedTuple):
     note: Text
     step: StepId | None = None
     """Where it is answered."""
+    field: str = ""
+    """The path of the field that takes the answer."""
 
 
 def answer_state(project: Project, doubt: DoubtfulAnswer) -> str:
@@ -80,7 +90,7 @@ def answer_state(project: Project, doubt: DoubtfulAnswer) -> str:
 def _comparable(value: object) -> object:
     """Return a value in a form that saving the project, or a later version's new fields, do not change."""
     if isinstance(value, tuple):
-        names = ("role", "count", "vcpus", "memory", "disk")
+        names = ("role", "count", "ha", "vcpus", "memory", "disk")
         return [[getattr(member, name, None) for name in names] for member in value]
     return f"{value.normalize():f}" if isinstance(value, Decimal) else str(value)
 
@@ -129,27 +139,35 @@ def open_notes(project: Project, design: Design | None = None) -> list[AnswerNot
     if assumed := count_vms_of_assumed_size(project):
         notes.append(AnswerNote(Text("How large are the VMs?"), Text("sizes assumed for {n:VM|VMs}", n=assumed)))
     for question, option in open_questions(project):
-        notes.append(AnswerNote(question.text, Text("unknown; assumed: {option}", option=option.text), question.step))
-    return [*notes, *_customer_notes(project, design)]
+        notes.append(
+            AnswerNote(
+                question.text, Text("unknown; assumed: {option}", option=option.text), question.step, question.key
+            )
+        )
+    return [*_customer_notes(project, design), *notes]
 
 
 def _customer_notes(project: Project, design: Design | None) -> Iterator[AnswerNote]:
     if project.customer_answers is None:
         return
     doubts = [doubt for doubt in _doubts(project) if _is_open(project, doubt)]
+    doubts.sort(key=lambda doubt: doubt.kind != "conflict")
     if missing := [_title(doubt.question) for doubt in doubts if doubt.kind == "not-found"]:
         note = Text("The form was changed, so these were not read: {questions}", questions=join_texts(missing, " · "))
         yield AnswerNote(Text("Missing questions"), note)
     if not project.workload.groups:
         yield AnswerNote(wording.WORKLOAD_QUESTION, Text("no VMs could be read"), StepId.WORKLOAD)
+    if project.inventory is not None and project.uses_inventory and project.inventory.points_to_check:
+        note = Text("{n:point|points} to check in the list below", n=project.inventory.points_to_check)
+        yield AnswerNote(Text("Was the list read correctly?"), note)
     for doubt in doubts:
         if doubt.kind != "not-found":
-            yield AnswerNote(_title(doubt.question), _describe(project, doubt, design), _step(doubt.question))
+            yield _open_note(doubt.question, _describe(project, doubt, design))
     quoted = {doubt.question for doubt in doubts if doubt.kind != "not-found"}
     for question_id in _unanswered(project):
         if question_id not in quoted:
             note = Text("unknown; assumed: {option}", option=_assumption(project, question_id, design))
-            yield AnswerNote(_title(question_id), note, _step(question_id))
+            yield _open_note(question_id, note)
 
 
 def _unanswered(project: Project) -> Iterator[str]:
@@ -166,14 +184,15 @@ def _unanswered(project: Project) -> Iterator[str]:
 def customer_problems(project: Project, step: StepId) -> list[StepProblem]:
     """Return a step's questions that a customer has left open or in doubt, as problems that block nothing."""
     notes = (note for note in _customer_notes(project, None) if note.step is step)
-    return [StepProblem("", Text("Open: {question}", question=note.question)) for note in notes]
+    return [StepProblem(note.field, Text("Open: {question}", question=note.question)) for note in notes]
 
 
 def other_notes(project: Project) -> list[AnswerNote]:
     """Return what the customer has said that the sizing does not use."""
-    notes = [AnswerNote(question, answer) for question, answer in survey_answers(project)]
+    notes = []
     if project.customer_answers is not None and project.customer_answers.remarks:
         notes.append(AnswerNote(Text("Anything else"), Text("“{words}”", words=project.customer_answers.remarks)))
+    notes += (AnswerNote(question, answer) for question, answer in survey_answers(project))
     for doubt in _doubts(project):
         if doubt.kind in _INFORMATIVE:
             notes.append(AnswerNote(_title(doubt.question), _describe(project, doubt, None)))
@@ -187,10 +206,15 @@ def _title(question_id: str) -> Text:
     return _TITLES.get(question_id) or (Text("{name}", name=question_id) if known is None else known.text)
 
 
-def _step(question_id: str) -> StepId | None:
-    if question_id in survey_questions():
-        return survey_questions()[question_id].step
-    return _PLACES[question_id][0] if question_id in _PLACES else None
+def _open_note(question_id: str, note: Text) -> AnswerNote:
+    """Return a note that leads to the field for its answer, if the project has one."""
+    survey = survey_questions().get(question_id)
+    if survey is not None and survey.options[0].assignments:
+        return AnswerNote(_title(question_id), note, survey.step, survey.key)
+    if question_id not in _PLACES:
+        return AnswerNote(_title(question_id), note)
+    step, paths = _PLACES[question_id]
+    return AnswerNote(_title(question_id), note, step, paths[0])
 
 
 def _quote(doubt: DoubtfulAnswer) -> Text:
@@ -198,16 +222,25 @@ def _quote(doubt: DoubtfulAnswer) -> Text:
 
 
 def _assumption(project: Project, question_id: str, design: Design | None) -> Text | None:
-    if question_id in survey_questions():
+    if question_id == "branch-size":
+        return _describe_branch_size(project)
+    if question_id in survey_questions() and question_id not in _ASSUMPTIONS:
         question = survey_questions()[question_id]
-        if question_id == "site-line":
-            return Text("as fast as the design needs")
         return question.assumed_option.text if question.options[0].assignments else None
     if question_id == "failure":
         if design is None:
             return Text("as the design standard proposes")
         return LEVEL_TITLES[asked_failure_level(project, design)[0]]
     return _ASSUMPTIONS.get(question_id)
+
+
+def _describe_branch_size(project: Project) -> Text | None:
+    branches = site_names(project, "branch")
+    for group in project.workload.groups:
+        if group.site in branches:
+            text = Text("{n:vCPU|vCPUs}, {memory:size} of memory and {disk:size} of disk, like the smallest VM")
+            return text.filled(n=group.vcpus, memory=group.memory, disk=group.disk)
+    return None
 
 
 def _describe_reading(doubt: DoubtfulAnswer) -> Text:
@@ -237,4 +270,8 @@ def _describe(project: Project, doubt: DoubtfulAnswer, design: Design | None) ->
     assumption = _assumption(project, doubt.question, design)
     if assumption is None:
         return Text("{quote}; not understood, and not used", quote=quote)
-    return Text("{quote}; assumed: {option}", quote=quote, option=assumption)
+    if doubt.kind == "not-asked":
+        return Text("not asked; assumed: {option}", option=assumption)
+    if not doubt.words:
+        return Text("unknown; assumed: {option}", option=assumption)
+    return Text("{quote}; not understood, so we assume: {option}", quote=quote, option=assumption)

@@ -8,6 +8,7 @@ from decimal import Decimal
 from fractions import Fraction
 from typing import Final, Generic, NamedTuple, TypeVar
 
+from wizard.flow.guided.questions import SurveyQuestion
 from wizard.importers.columns.amounts import MAX_AMOUNT, named_currency, without_currency
 from wizard.importers.columns.cells import normalise_heading
 from wizard.importers.columns.remarks import without_remarks
@@ -15,18 +16,20 @@ from wizard.importers.files.tables import Cell
 from wizard.model.imported.column_meanings import cell_as_text
 from wizard.model.labels.form_layout import FormQuestion
 from wizard.model.values.money import to_cents
-from wizard.model.values.numerals import parse_numbers
+from wizard.model.values.numerals import parse_numbers, parse_quantities
 from wizard.model.values.units import TIB, ceil_exact, parse_size_input
 from wizard.persistence.languages import LANGUAGES, language
 
 _Value = TypeVar("_Value")
 _LETTER: Final = re.compile(r"\(?([a-z])(?:[).]\s*(.*))?", re.IGNORECASE | re.DOTALL)
 """A lone letter, or one that leads an option: “b”, “b)” or “b) Two sites”."""
-_AMOUNT: Final = re.compile(r"\d[\d.,'’ ]*(?:k|m|mio)?\b", re.IGNORECASE)
-_MAGNITUDE: Final = re.compile(
-    r"thousand|tausend|tsd|million|\d ?t\b|\bt(?:eur|€)|grand|month|monat|year|jahr", re.IGNORECASE
-)
-"""Words after which the figure alone is not the budget, as in “40 thousand” or “900 a month”."""
+_AMOUNT: Final = re.compile(r"\d[\d.,'’ ]*(?:k|m|mio|tsd|tausend|thousand)?\b", re.IGNORECASE)
+_THOUSAND_EUROS: Final = re.compile(r"(?<=\d) ?T(?:€|EUR)", re.IGNORECASE)
+_OTHER_BASIS: Final = re.compile(r"million|\d ?t\b|grand|month|monat|year|jahr|gross|brutto|in[ck]l", re.IGNORECASE)
+"""Words after which the figure alone is not the net budget, as in “900 a month” or “60,000 including VAT”."""
+_FIGURE_UNITS: Final = {"growth": "%", "years": "years", "site-line": "Gbit/s", "line": "Mbit/s"}
+"""The questions whose options stand for a figure, with the unit of their field."""
+_YES: Final = ("yes", "ja")
 _MAX_FIELD_LENGTH: Final = 200
 
 
@@ -55,6 +58,22 @@ def read_choice(cell: Cell, question: FormQuestion, listed: Mapping[str, str]) -
         (key for key, label in lettered.items() if label.casefold().startswith(f"{match[1].casefold()})")), None
     )
     return Reading(chosen if chosen in question.options else None, is_plain=not match[2])
+
+
+def read_figure(cell: Cell, question: SurveyQuestion) -> Reading[str]:
+    """Return the option that a figure or a plain yes stands for, such as “5” for five years."""
+    words = cell_as_text(cell).strip()[:_MAX_FIELD_LENGTH]
+    options = {option.id: option for option in question.visible_options}
+    if words.casefold() in _YES and "yes" in options:
+        return Reading("yes")
+    unit = _FIGURE_UNITS.get(question.id)
+    if unit is None:
+        return Reading(None)
+    figures = set(parse_quantities(words, unit))
+    if unit == "%" and "%" not in words:  # A spreadsheet stores 10 % as 0.1.
+        figures = {figure * 100 if figure < 1 else figure for figure in figures}
+    meant = (key for key, option in options.items() if Fraction(option.assignments[question.key]) in figures)
+    return Reading(next(meant, None))
 
 
 def _number(cell: Cell) -> Fraction | None:
@@ -86,14 +105,14 @@ def read_size(cell: Cell) -> Reading[int]:
 
 def read_amount(cell: Cell, currency: str) -> Reading[Decimal]:
     """Return an amount. A range or another currency is not understood."""
-    words = cell_as_text(cell).strip()[:_MAX_FIELD_LENGTH]
+    words = _THOUSAND_EUROS.sub("k EUR", cell_as_text(cell).strip()[:_MAX_FIELD_LENGTH])
     number = _number(cell)
     is_plain = number is not None
     if number is None:
         figures = _AMOUNT.findall(words)
         if len(figures) != 1 or named_currency(words, currency) not in (None, currency):
             return Reading(None)
-        if _MAGNITUDE.search(words):
+        if _OTHER_BASIS.search(words):
             return Reading(None)
         number = next(iter(parse_numbers(figures[0].strip(" .,"))), None)
         is_plain = without_currency(words) == figures[0].strip() and figures[0].strip()[-1].isdigit()

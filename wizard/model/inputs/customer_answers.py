@@ -10,7 +10,9 @@ from pydantic import Field
 from wizard.model.values.input_model import InputModel, Name
 
 QUESTIONNAIRE_FORMAT = "rackwright-questionnaire/1"
-DoubtKind = Literal["read-as", "not-understood", "not-used", "overruled", "conflict", "not-found", "unknown-question"]
+DoubtKind = Literal[
+    "read-as", "not-understood", "not-used", "overruled", "conflict", "not-found", "unknown-question", "not-asked"
+]
 MAX_QUOTE_LENGTH = 10_000
 
 

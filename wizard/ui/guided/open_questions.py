@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from PySide6.QtCore import Qt, Signal
+from PySide6.QtCore import Qt
 
 from wizard.flow.questionnaire.open_answers import (
     AnswerNote,
@@ -22,15 +22,13 @@ from wizard.ui.widgets.base import Card, create_button
 class OpenQuestionsCard(Card):
     """Lists open questions, each linked to the step where it is answered, and answers that the sizing does not use."""
 
-    step_chosen = Signal(object)
-
     def __init__(self, session: Session) -> None:
         super().__init__()
         self._session = session
         self.setObjectName("open-questions")
         self.setAccessibleName(tr("Open questions"))
         self._rows = QuestionRows()
-        self._rows.step_chosen.connect(self.step_chosen)
+        self._rows.note_chosen.connect(self._on_note_chosen)
         self.add(self._rows)
         self.checked_button = create_button(tr("I have checked the quoted answers"), "link", name="check-answers")
         self.checked_button.clicked.connect(self._on_checked)
@@ -54,6 +52,9 @@ class OpenQuestionsCard(Card):
                 self._rows.add_heading(heading)
             for note in notes:
                 self._rows.add_note(note)
+
+    def _on_note_chosen(self, note: AnswerNote) -> None:
+        self._session.field_requested.emit(note.step, note.field)
 
     def _on_checked(self) -> None:
         self._session.apply_change(with_doubts_checked(self._session.project), Text("Open questions"))

@@ -19,7 +19,7 @@ _LINK_TOP_PADDING: Final = 4
 class QuestionRows(QWidget):
     """A grid of questions whose columns line up whether or not a row has a link."""
 
-    step_chosen = Signal(object)
+    note_chosen = Signal(object)
 
     def __init__(self) -> None:
         super().__init__()
@@ -56,6 +56,6 @@ class QuestionRows(QWidget):
         link_button = create_button(tr("Answer now"), "link")
         link_button.setAccessibleName(tr("Answer: {question}", question=question))
         # Showing the step deletes this row, so emit only after the click has been handled.
-        link_button.clicked.connect(lambda: QTimer.singleShot(0, self, lambda: self.step_chosen.emit(note.step)))
+        link_button.clicked.connect(lambda: QTimer.singleShot(0, self, lambda: self.note_chosen.emit(note)))
         self._grid.addWidget(link_button, row, 2, _ALIGN_TOP)
         show_immediately(link_button)

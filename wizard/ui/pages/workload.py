@@ -116,7 +116,6 @@ class WorkloadPage(Page):
     def create_cards(self) -> Iterator[QWidget]:
         """Yield the cards for the VMs, the growth and the licences."""
         self.questions = OpenQuestionsCard(self.session)
-        self.questions.step_chosen.connect(self.step_requested)
         self.register_refreshable(self.questions)
         yield self.questions
         self.sections = ExclusiveSections(self._build_list(), self._build_totals(), self._build_import())
