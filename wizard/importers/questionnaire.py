@@ -21,7 +21,8 @@ class FormSheets(NamedTuple):
 
 def named_format(cells: Iterable[Cell]) -> str | None:
     """Return the questionnaire's format, if one of some cells names it."""
-    return next((cell for cell in cells if isinstance(cell, str) and cell.startswith(_FORMAT_PREFIX)), None)
+    texts = (cell.strip() for cell in cells if isinstance(cell, str))
+    return next((text for text in texts if text.startswith(_FORMAT_PREFIX)), None)
 
 
 def form_sheets(tables: Mapping[str, RawTable]) -> FormSheets | None:
@@ -29,7 +30,7 @@ def form_sheets(tables: Mapping[str, RawTable]) -> FormSheets | None:
     marked = [(table, name) for table in tables.values() if (name := named_format(table.header)) is not None]
     if not marked:
         return None
-    choices = next((table for table, name in marked if table.header[0] == name and any(table.header[1:])), None)
+    choices = next((table for table, _ in marked if named_format(table.header[:1]) and any(table.header[1:])), None)
     questions = next((table for table, _ in marked if table is not choices), None)
     if questions is None and len(tables) > 2:  # The hidden column with the IDs was deleted.
         questions = next(table for table in tables.values() if table is not choices)

@@ -71,8 +71,9 @@ def read_returned_form(path: Path) -> ReturnedForm:
     language, currency = "en", DEFAULTS_CURRENCY
     options: dict[str, dict[str, str]] = {}
     if sheets.choices is not None:
-        language = next((cell for cell in sheets.choices.header if cell in LANGUAGES), language)
-        currency = next((cell for cell in sheets.choices.header if _CURRENCY_CODE.fullmatch(cell)), currency)
+        header = [cell.strip() for cell in sheets.choices.header]
+        language = next((cell for cell in header if cell in LANGUAGES), language)
+        currency = next((cell for cell in header if _CURRENCY_CODE.fullmatch(cell)), currency)
         for _, row in sheets.choices.rows:
             texts = [cell_as_text(cell) for cell in row if cell != ""]
             if texts[2:]:
@@ -96,6 +97,8 @@ def _fields(sheet: RawTable) -> dict[str, Cell]:
             continue
         filled = [cell for cell in row[:id_column] if str(cell).strip() not in ("", _ARROW)]
         if question_id != "remarks":  # Its label has a row of its own.
+            if not filled:  # Without its label, the columns have been moved, and the answer is somewhere else.
+                continue
             label = next((index for index, cell in enumerate(filled) if isinstance(cell, str)), len(filled))
             filled = filled[label + 1 :]
         fields.setdefault(question_id, filled[0] if len(filled) == 1 else " ".join(map(cell_as_text, filled)))
