@@ -225,7 +225,7 @@ def test_a_short_budget_is_told_the_lowest_price_of_its_choice() -> None:
     result = selectable.result
     assert str(result.shortfall) == (
         "“No automatic restart” fits your budget. "
-        "Your choice is about 19,600 EUR over your budget. With trade-offs, it costs about 38,800 EUR."
+        "Your choice is about 19,600 EUR over your budget. With smaller reserves, it costs about 38,800 EUR."
     )
     assert [str(note) for note in result.selected.price_notes] == ["From 38,800 with smaller reserves"]
     raised = choices_for(selectable.projects["cheapest"]).result.selected

@@ -185,7 +185,7 @@ def test_a_choice_changes_the_project(customer: Person) -> None:
     before = customer.session.project
     prices = show_choices(customer)
     verdict = customer.found(QLabel, "budget-verdict")
-    assert "EUR over your budget. With trade-offs, it costs about" in verdict.text()
+    assert "EUR over your budget. With smaller reserves" in verdict.text()
     lowest = re.findall(r"[\d,]+(?= EUR)", verdict.text())[-1]
     assert f"From {lowest} with smaller reserves" in customer.words()
     assert customer.window.view.stack.currentWidget().verticalScrollBar().value() == 0

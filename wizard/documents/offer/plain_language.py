@@ -21,7 +21,7 @@ from wizard.model.results.design import Design
 from wizard.model.results.loads import growth_parameters
 from wizard.model.results.location import mbps_between
 from wizard.model.results.missing_copy import describe_missing_copy
-from wizard.model.results.site_loss import site_failovers
+from wizard.model.results.site_loss import SiteFailover, site_failovers
 from wizard.model.sales.offer import Offer, blocker_notice
 from wizard.model.sales.self_assessment import DesignChoice
 from wizard.model.values.durations import approximate_duration
@@ -177,15 +177,27 @@ def describe_site_link(design: Design) -> Text | None:
 
 def describe_greater_site_loss(choice: DesignChoice, choices: Iterable[DesignChoice]) -> Text | None:
     """Warn if the loss of a site costs more data than with a cheaper choice, which nobody would expect."""
-    own = _lost_with_site(choice)
-    cheaper = [_lost_with_site(other) for other in choices if other.estimate.total_net < choice.estimate.total_net]
-    if own is not None and any(minutes is not None and minutes < own for minutes in cheaper):
-        return Text("A cheaper choice loses less data here.")
-    return None
+    own = _first_failover(choice)
+    if own is None or own.rpo_minutes is None:
+        return None
+    cheaper = (_first_failover(other) for other in choices if other.estimate.total_net < choice.estimate.total_net)
+    safer = [
+        other for other in cheaper if other and other.rpo_minutes is not None and other.rpo_minutes < own.rpo_minutes
+    ]
+    if any(other.rto_minutes < own.rto_minutes for other in safer):
+        return Text("A cheaper choice is running again sooner here, and loses less data.")
+    return Text("A cheaper choice loses less data here.") if safer else None
 
 
-def _lost_with_site(choice: DesignChoice) -> Fraction | int | None:
-    return None if choice.design is None else minutes_lost_with_site(choice.design)
+def _first_failover(choice: DesignChoice) -> SiteFailover | None:
+    return None if choice.design is None else next(iter(site_failovers(choice.design)), None)
+
+
+def describe_standby_switch(design: Design) -> Text | None:
+    """Return what shortens the wait for a repair, if the design has a standby site but no spare server."""
+    if design.standby is None or ServerFailure.of(design).has_reserve:
+        return None
+    return Text("Instead of waiting, you can switch to the standby site.")
 
 
 def minutes_lost_with_site(design: Design) -> Fraction | int | None:

@@ -35,6 +35,7 @@ from wizard.documents.offer.plain_language import (
     describe_site_failure,
     describe_site_link,
     describe_sites,
+    describe_standby_switch,
     estimate_notice,
     plain_backup,
     plain_title,
@@ -164,9 +165,12 @@ def _choice_facts(choice: DesignChoice, choices: Sequence[DesignChoice]) -> dict
     failure = ServerFailure.of(design) if can_promise else None
     site_loss = list(filter(None, (describe_site_failure(design), describe_greater_site_loss(choice, choices))))
     notes = list(filter(None, (*choice.price_notes, choice.advice)))
+    outage = None
+    if failure is not None:
+        outage = join_texts(filter(None, (failure.duration, describe_standby_switch(design))), ". ")
     return {
         Text("Physical servers"): Text("{n}", n=design.node_count),
-        Text("If one fails, work stops"): None if failure is None else failure.duration,
+        Text("If one fails, work stops"): outage,
         Text("Work that is lost"): None if failure is None else failure.lost_work,
         Text("In a branch"): None if failure is None else describe_branch_failure(design),
         Text("If a site is lost"): join_texts(site_loss, " ") if site_loss else None,
@@ -200,7 +204,8 @@ def _answers(source: DocumentSource) -> Iterator[tuple[Text, Text]]:
     if result is not None and result.failure_answer is not None:
         yield Text("If a server fails"), result.failure_answer
     backup = plain_backup(design)
-    yield Text("Backups"), join_texts(filter(None, (backup.place, backup.upload)), ". ")
+    dropped = Text("Your budget leaves no second copy.") if design.backup_copy == "dropped" else None
+    yield Text("Backups"), join_texts(filter(None, (backup.place, backup.upload or dropped)), ". ")
     budget = price_estimate(source).budget_net
     amount = Text("{amount:number} {currency}", amount=budget, currency=offer.currency)
     yield Text("Budget"), Text("no limit") if budget is None else amount

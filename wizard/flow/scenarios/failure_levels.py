@@ -281,6 +281,8 @@ def describe_outage(design: Design) -> Text:
     if failure.outage_minutes is not None and failures > 1:
         # The time is that of the planned failure. The picture shows a shorter one for a single node.
         outage = Text("The outage lasts up to {time:minutes}, even if {n:node fails|nodes fail} at once.")
+        if main.recovery.site_loss_survived:  # Any other nodes of that number may hold the quorum.
+            outage = Text("The outage lasts up to {time:minutes}, even if a whole site fails.")
         outage = outage.filled(time=failure.outage_minutes, n=failures)
     elif failure.outage_minutes is not None:
         outage = Text("The outage lasts {time}.", time=approximate_duration(failure.outage_minutes))

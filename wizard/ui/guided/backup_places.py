@@ -31,7 +31,7 @@ class BackupPlaces(Card):
         super().__init__(localise(wording.BACKUP_QUESTION))
         self.body.setContentsMargins(16, 10, 16, 12)
         self.body.setSpacing(6)
-        titles = {place.key: place.title for place in BACKUP_PLACES} | {OTHER_PLACE: Text("As you have set it")}
+        titles = {place.key: place.title for place in BACKUP_PLACES} | {OTHER_PLACE: Text("As planned now")}
         self.tiles = {key: PricedTile(localise(title), "…", name=key, is_low=True) for key, title in titles.items()}
         self._columns = ResponsiveColumns(len(self.tiles), _MIN_TILE_WIDTH, gaps=(12, 12), fill=True)
         for tile in self.tiles.values():

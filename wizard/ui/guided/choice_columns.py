@@ -14,6 +14,7 @@ from wizard.documents.offer.plain_language import (
     describe_greater_site_loss,
     describe_site_failure,
     describe_site_link,
+    describe_standby_switch,
 )
 from wizard.documents.offer.server_failure import ServerFailure
 from wizard.flow.results.changes import rounded_difference
@@ -122,8 +123,8 @@ class ChoiceColumns(ColumnTable):
             return
         failure = ServerFailure.of(design)
         lines: list[QWidget] = [_create_line(failure.work_stops, "label"), _create_line(failure.data_loss)]
-        if not failure.has_reserve and design.standby is not None:
-            lines.append(_create_line(Text("Instead of waiting, you can switch to the standby site."), "caption"))
+        if (switch := describe_standby_switch(design)) is not None:
+            lines.append(_create_line(switch, "caption"))
         self._add_cell(_SERVER, number, lines, bottom=10)
         if (in_branch := describe_branch_failure(design)) is not None:
             widgets: list[QWidget] = [_create_line(in_branch)]
