@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
+from decimal import Decimal
 
 from wizard.documents.blocks import Block, Figure
 from wizard.documents.drawings.charts import cost_breakdown_alt_text, cost_breakdown_scene
@@ -10,18 +11,27 @@ from wizard.documents.offer.source import DocumentSource
 from wizard.model.values.text import Text
 
 
-def cost_chapter(source: DocumentSource) -> Iterable[Block]:
-    """Yield the chart of the total cost by bill group."""
+def cost_breakdown(source: DocumentSource) -> list[tuple[str, Decimal]]:
+    """Return each bill group's share of the total over the term. A package price has no shares."""
     offer = source.offer
-    render = source.formatter.render
+    if offer.packaged:
+        return []
     once = offer.shared("once")
     yearly = offer.shared("year")
-    sums = [(source.group_title(key), once[key] + offer.years * yearly[key]) for key in once]
-    parts = [(title, amount) for title, amount in sums if amount > 0]
-    if not parts or offer.packaged:
-        return
-    yield Figure(
-        cost_breakdown_scene(parts, source.formatter, source.measure),
-        render(Text("Net total over {years:year|years} by offer section", years=offer.years)),
-        cost_breakdown_alt_text(parts, source.formatter),
-    )
+    return [(source.group_title(key), once[key] + offer.years * yearly[key]) for key in once]
+
+
+def cost_breakdown_title(source: DocumentSource) -> Text:
+    """Return what the shares are of."""
+    return Text("Net total over {years:year|years} by offer section", years=source.offer.years)
+
+
+def cost_chapter(source: DocumentSource) -> Iterable[Block]:
+    """Yield the chart of the total cost by bill group."""
+    parts = [(title, amount) for title, amount in cost_breakdown(source) if amount > 0]
+    if parts:
+        yield Figure(
+            cost_breakdown_scene(parts, source.formatter, source.measure),
+            source.formatter.render(cost_breakdown_title(source)),
+            cost_breakdown_alt_text(parts, source.formatter),
+        )

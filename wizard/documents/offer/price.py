@@ -112,7 +112,7 @@ def further_price_notes(source: DocumentSource, *, columns: bool = False) -> Ite
     """Yield what else the prices assume. With ``columns``, the VAT rate has a column of its own."""
     yield from tax_notes(source)
     yield from totals_scope_notes(source, columns=columns)
-    yield from _unconfirmed_price_notes(source)
+    yield from unconfirmed_price_notes(source)
     yield from open_items_notice(source)
     if not itemised_licences(source):
         yield from licence_notes(source, with_amount=columns)
@@ -202,7 +202,7 @@ def example_price_notes(source: DocumentSource) -> Iterator[str]:
         yield truncate_line(source.formatter.language.translate(offer.assessment.catalogue_label), _MAX_LABEL_LENGTH)
 
 
-def _unconfirmed_price_notes(source: DocumentSource) -> Iterator[str]:
+def unconfirmed_price_notes(source: DocumentSource) -> Iterator[str]:
     """Yield which prices are estimated or expired. Items are named only if they are the exception."""
     offer = source.offer
     render = source.formatter.render

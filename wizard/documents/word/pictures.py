@@ -8,7 +8,7 @@ from typing import Any
 from docx.shared import Pt
 from PIL import Image
 
-from wizard.documents.word.styles import sanitise_xml_text
+from wizard.documents.xml_characters import sanitise_xml_text
 
 
 def add_picture(paragraph: Any, image: Image.Image, max_size: tuple[float, float], alt_text: str) -> None:

@@ -12,7 +12,7 @@ from docx.oxml.ns import qn
 from docx.shared import Pt, RGBColor
 
 from wizard.documents.page_theme import CELL_PADDING, PageTheme
-from wizard.documents.xml_characters import INVALID_XML_CHARACTERS
+from wizard.documents.xml_characters import sanitise_xml_text
 
 _FONT = "Arial"
 """A font that is installed everywhere, because the file embeds none."""
@@ -56,11 +56,6 @@ def xml_element(tag: str, *children: Any, **attributes: object) -> Any:
     node = OxmlElement(f"w:{tag}", {qn(f"w:{name}"): str(value) for name, value in attributes.items()})
     node.extend(children)
     return node
-
-
-def sanitise_xml_text(text: str) -> str:
-    """Replace characters that XML does not allow with spaces."""
-    return INVALID_XML_CHARACTERS.sub(" ", text)
 
 
 def add_styled_text(paragraph: Any, text: str, style: str) -> Any:
