@@ -8,7 +8,7 @@ from typing import Literal, cast
 from wizard.model.inputs.offer_terms import OfferMode
 from wizard.model.values.text import Text
 
-DocumentKind = Literal["bill", "request", "offer", "annex", "self-assessment"]
+DocumentKind = Literal["bill", "request", "offer", "annex", "self-assessment", "slides"]
 """A ``request`` is the bill for a supplier: without prices, and without the customer."""
 Edition = Literal[DocumentKind, "short", "purchasing", "complete"]
 """A document, or an earlier name of the offer, which also selects its chapters."""
@@ -18,6 +18,7 @@ DOCUMENTS: Mapping[DocumentKind, Text] = {
     "offer": Text("Offer"),
     "annex": Text("Technical annex"),
     "self-assessment": Text("Self-assessment"),
+    "slides": Text("Slides"),
 }
 DOCUMENT_TITLES: Mapping[DocumentKind, Text] = {**DOCUMENTS, "request": Text("Request for a quote")}
 OFFER_EDITIONS: tuple[Edition, ...] = ("offer", "short", "purchasing", "complete")
@@ -30,6 +31,7 @@ FILE_NAME_LABELS: Mapping[Edition, Text] = {
     "purchasing": Text("purchasing"),
     "annex": Text("annex"),
     "self-assessment": Text("self-assessment"),
+    "slides": Text("slides"),
 }
 """The word that distinguishes a file name from that of the offer."""
 EARLIER_OFFER_LABEL = Text("technical")
@@ -75,6 +77,7 @@ DEFAULT_CHAPTERS: Mapping[Edition, frozenset[str]] = {
     "complete": frozenset(OPTIONAL_CHAPTERS),
     "annex": frozenset(("glance", "drill", "cabling", "assumptions")),
     "self-assessment": frozenset(("glance",)),
+    "slides": frozenset(("glance",)),
 }
 
 
