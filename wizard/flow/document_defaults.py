@@ -81,6 +81,7 @@ def export_needs(order: Order, mode: OfferMode, view: OfferView) -> ExportNeeds:
     has_pages = "pdf" in order.kinds or "docx" in order.kinds
     has_priced_workbook = "xlsx" in order.kinds and not is_bill(edition) and shows_amounts(edition, chapters)
     has_decision_pages = has_pages and document_of(edition) in ("offer", "self-assessment")
+    has_decision_pages = has_decision_pages or edition == "slides"
     lists_expansion = has_pages and "running" in chapters
     lists_calculations = has_pages and "calculations" in chapters and shows_amounts(edition, chapters)
     return ExportNeeds(
@@ -94,7 +95,7 @@ def export_needs(order: Order, mode: OfferMode, view: OfferView) -> ExportNeeds:
 
 def resolve_column_layout(order: Order) -> str:
     """Return the name or file of the column layout for the partner's ERP; empty if none is wanted."""
-    if (order.is_bill or order.edition == "annex") and order.columns is None:
+    if (order.is_bill or order.edition in ("annex", "slides")) and order.columns is None:
         return ""
     return read_settings().columns if order.columns is None else order.columns
 

@@ -15,8 +15,10 @@ if TYPE_CHECKING:
     from wizard.model.inputs.offer_terms import OfferMode
     from wizard.model.parts.topology import Topology
 
-FileKind = Literal["pdf", "xlsx", "csv", "json", "docx", "svg", "png"]
-FILE_KINDS: tuple[FileKind, ...] = get_args(FileKind)
+FileKind = Literal["pdf", "xlsx", "csv", "json", "docx", "svg", "png", "pptx"]
+SLIDE_KINDS: tuple[FileKind, ...] = ("pptx",)
+FILE_KINDS: tuple[FileKind, ...] = tuple(kind for kind in get_args(FileKind) if kind not in SLIDE_KINDS)
+"""The formats of the documents that have pages."""
 REQUEST_KINDS: tuple[FileKind, ...] = ("pdf", "xlsx", "csv", "docx")
 """The formats of a request to a supplier. JSON is defined with amounts, and the pictures name the customer's sites."""
 BID_KINDS: tuple[FileKind, ...] = ("pdf", "xlsx")
@@ -25,8 +27,9 @@ _KINDS_OF_DOCUMENT: dict[Edition, tuple[FileKind, ...]] = {
     "request": REQUEST_KINDS,
     "annex": ("pdf", "xlsx", "docx", "svg", "png"),
     "self-assessment": ("pdf", "docx", "svg", "png"),
+    "slides": SLIDE_KINDS,
 }
-"""The documents without exact prices. In any other format, they would be the priced bill."""
+"""The documents without priced items. In any other format, they would be the priced bill."""
 _PICTURE_KINDS = frozenset(("svg", "png"))
 
 
@@ -111,6 +114,8 @@ def order_for_document(order: Order, document: DocumentKind) -> Order:
     kinds = tuple(kind for kind in order.kinds if kind in kinds_of_document(document))
     if document == "request":
         return Order(kinds, document, columns="")
+    if document == "slides":
+        return Order(SLIDE_KINDS, document, brand=order.brand, plain=order.plain, columns="")
     order = replace(order, kinds=kinds, edition=document)
     if document != "annex":
         order = replace(order, chapters=None)
