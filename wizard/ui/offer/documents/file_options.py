@@ -22,6 +22,7 @@ from wizard.flow.export_options import (
     BID_KINDS,
     DEFAULT_ORDER,
     FILE_KINDS,
+    SLIDE_KINDS,
     FileKind,
     has_priced_files,
     kinds_of_document,
@@ -59,6 +60,7 @@ FILE_KIND_LABELS: Final[dict[FileKind, Text]] = {
     "json": Text("JSON"),
     "svg": Text("Pictures (SVG)"),
     "png": Text("Pictures (PNG)"),
+    "pptx": Text("PowerPoint"),
 }
 
 
@@ -93,6 +95,8 @@ class FileOptions(QWidget):
         grid.setSpacing(6)
         self.kind_checkboxes: dict[FileKind, QCheckBox] = {}
         for kind, text in FILE_KIND_LABELS.items():
+            if kind in SLIDE_KINDS:  # The slides have no other format to choose from.
+                continue
             checkbox = self.kind_checkboxes[kind] = QCheckBox(localise(text))
             checkbox.setObjectName(f"kind-{kind}")
             checkbox.setAccessibleName(tr("Create {kind}", kind=text))

@@ -18,7 +18,7 @@ from wizard.ui.text.i18n import escape_tooltip, localise, tr
 from wizard.ui.widgets.base import Card, create_button, create_label, create_separator, show_text
 from wizard.ui.widgets.collapsible import LinkedSection
 
-_PURPOSES: Final[dict[DocumentKind, tuple[Text, Text | None]]] = {
+_PURPOSES: Final[dict[DocumentKind, tuple[Text | None, Text | None]]] = {
     "bill": (
         Text("The design, its sizing and the full parts list"),
         Text("The bill of materials with live formulas, plus an order list"),
@@ -32,8 +32,12 @@ _PURPOSES: Final[dict[DocumentKind, tuple[Text, Text | None]]] = {
         Text("With a column for the supplier’s prices, which “Load prices” reads back"),
     ),
     "self-assessment": (Text("A non-binding report with rounded prices"), None),
+    "slides": (None, None),
 }
 """What the PDF and the Excel file of each document are for."""
+_SLIDES_PURPOSE: Final = Text(
+    "A PowerPoint file for the customer meeting, which you can edit. It has the offer’s figures, but not your costs."
+)
 
 
 class FilesCard(Card):
@@ -60,12 +64,20 @@ class FilesCard(Card):
             self._formats.append((box, purpose))
         more = LinkedSection(tr("More"), name="more-files", has_arrow=True)
         more.body.addWidget(self.options)
+        self._choices = QWidget()
+        choices = QVBoxLayout(self._choices)
+        choices.setContentsMargins(0, 0, 0, 0)
+        choices.setSpacing(6)
         row = QHBoxLayout()
         row.addWidget(more.button)
         row.addWidget(create_label(tr("Further formats, paper size and options"), "caption", wrap=True), 1)
-        self.add(create_separator())
-        self.body.addLayout(row)
-        self.add(more)
+        choices.addWidget(create_separator())
+        choices.addLayout(row)
+        choices.addWidget(more)
+        self.add(self._choices)
+        self._slides = create_label(localise(_SLIDES_PURPOSE), "caption", wrap=True)
+        self._slides.setContentsMargins(0, 0, 0, 10)
+        self.add(self._slides)
         self.body.setContentsMargins(16, 14, 16, 4)
 
     def refresh(self) -> None:
@@ -74,6 +86,9 @@ class FilesCard(Card):
         self.setVisible(purposes is not None)
         if purposes is None:
             return
+        is_slides = self._session.documents.current == "slides"
+        self._slides.setVisible(is_slides)
+        self._choices.setVisible(not is_slides)
         self.options.show_order()
         for (box, label), purpose in zip(self._formats, purposes, strict=True):
             box.setVisible(purpose is not None)

@@ -16,7 +16,7 @@ from wizard.ui.widgets.graphics.tile import TileButton
 
 
 class DocumentTiles(QWidget):
-    """Two large tiles for bill and offer, and three small ones."""
+    """Two large tiles for bill and offer, and four small ones."""
 
     def __init__(self, session: Session) -> None:
         super().__init__()
@@ -26,6 +26,7 @@ class DocumentTiles(QWidget):
         self.buttons: dict[DocumentKind, QPushButton] = {
             "bill": bill,
             "offer": self._offer,
+            "slides": create_button(localise(DOCUMENTS["slides"]), "small-tile"),
             "annex": create_button(localise(DOCUMENTS["annex"]), "small-tile"),
             "request": create_button(tr("Request for a quote"), "small-tile"),
             "self-assessment": create_button(localise(DOCUMENTS["self-assessment"]), "small-tile"),
