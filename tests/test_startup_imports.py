@@ -30,11 +30,12 @@ RARELY_USED_MODULES = {
     "jinja2",
     "cryptography",
     "pyhanko",
+    "pptx",
     "wizard.engine.explore",
     "wizard.flow.results.exploring",
     "multiprocessing",
 }
-"""Branding, signatures, exploration of alternative answers, and the GUI's worker process."""
+"""Branding, signatures, slides, exploration of alternative answers, and the GUI's worker process."""
 _CLI_SCRIPT = """
 import sys
 from wizard.cli import main
@@ -61,7 +62,7 @@ MODEL_MODULES = {
     "wizard.ui.shell.workbench",
     "wizard.persistence.project_folders",
 }
-MAX_START_PAGE_MODULES = 51
+MAX_START_PAGE_MODULES = 52
 """Counts the application's modules, excluding packages; there are more than 500 in total."""
 
 
