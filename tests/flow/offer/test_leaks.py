@@ -33,7 +33,7 @@ from wizard import cli
 from wizard.flow.export.copies import copy_for_new_customer
 from wizard.flow.export.preparing import build_full_offer, complete_offer
 from wizard.flow.export.revisions import freeze_revision
-from wizard.flow.export_options import FILE_KINDS, REQUEST_KINDS, Order
+from wizard.flow.export_options import FILE_KINDS, REQUEST_KINDS, SLIDE_KINDS, Order
 from wizard.flow.offer import position_edits
 from wizard.flow.offer.customer_view import requirements_only
 from wizard.flow.offer.service_scope import sold_services
@@ -67,7 +67,10 @@ def test_customer_files_contain_no_vendor_secrets(tmp_path, code):
         assert leaked == set(), path.name
 
 
-@pytest.mark.parametrize(("edition", "kinds"), [("bill", FILE_KINDS), ("request", REQUEST_KINDS), ("annex", ("pdf",))])
+@pytest.mark.parametrize(
+    ("edition", "kinds"),
+    [("bill", FILE_KINDS), ("request", REQUEST_KINDS), ("annex", ("pdf",)), ("slides", SLIDE_KINDS)],
+)
 def test_the_other_documents_contain_no_vendor_secrets(edition, kinds):
     sizer = sizer_with_secrets()
     project = project_with_secrets()
@@ -151,8 +154,8 @@ def test_files_rendered_after_sending_contain_no_result(sent, terms):
     project = position_edits.change_terms(sent[0], **terms)
     offer = build_full_offer(project, sizer.size(project, DAY), sizer.size, on=DAY)
     assert offer.draft == bool(terms)
-    for edition in ("short", "self-assessment"):
-        order = Order(FILE_KINDS if edition == "short" else ("pdf",), edition, plain=True, columns="")
+    for edition, kinds in (("short", FILE_KINDS), ("self-assessment", ("pdf",)), ("slides", SLIDE_KINDS)):
+        order = Order(kinds, edition, plain=True, columns="")
         assert_safe_for_the_customer(project, order_contents(offer, ENGLISH, order))
 
 

@@ -19,7 +19,7 @@ from wizard.documents.offer.editions import EDITIONS
 from wizard.flow.export.copies import copy_for_new_customer
 from wizard.flow.export.preparing import build_full_offer, with_additions_of
 from wizard.flow.export.revisions import freeze_revision
-from wizard.flow.export_options import FILE_KINDS, Order
+from wizard.flow.export_options import FILE_KINDS, SLIDE_KINDS, Order
 from wizard.flow.inventory import importing
 from wizard.flow.inventory.regrouping import with_choices, with_own_rows
 from wizard.flow.offer.customer_view import customer_project
@@ -124,9 +124,9 @@ def test_no_edition_or_format_has_a_name_after_a_sent_revision(unlisted):
     assert (offer.revision, offer.draft, offer.changes_since) == ("B", False, "A")
     assert offer.assessment.exploration is not None
     contents = render(offer, columns=next(iter(bundled_layouts())))
-    for edition in set(EDITIONS) - {"complete", "short"}:
+    for edition in set(EDITIONS) - {"complete", "short", "slides"}:
         contents |= render(offer, "de", kinds=("pdf", "docx"), edition=edition)
-    assert sum(name.endswith(".pdf") for name in contents) == len(EDITIONS) - 1
+    assert sum(name.endswith(".pdf") for name in contents) == len(EDITIONS) - 2
     assert {name.rpartition(".")[2] for name in contents} == set(FILE_KINDS)
     assert files_with(NAME, contents) == set()
     assert files_with("is estimated.", contents)
@@ -164,6 +164,16 @@ def test_handover_of_a_sent_offer_keeps_the_names(project, tmp_path):
     contents = {path.name: path.read_bytes() for path in (tmp_path / "out").rglob("*") if path.is_file()}
     assert files_with("quokka-old, east", contents)
     assert files_with("VM #", contents) == set()
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("variant", VARIANTS)
+def test_slides_have_no_name_even_if_the_offer_lists_them(project, variant):
+    offer = full_offer(with_answers(project, {**VARIANTS[variant], "offer.attach_vm_list": True}))
+    contents = render(offer, kinds=SLIDE_KINDS, edition="slides")
+    assert files_with("Example IT", contents)
+    for word in (NAME, TYPED_NAME, "VM #"):
+        assert files_with(word, contents) == set(), word
 
 
 @pytest.mark.slow

@@ -99,7 +99,9 @@ def _extract_zip_texts(content: bytes) -> list[str]:
     with zipfile.ZipFile(io.BytesIO(content)) as package:
         for info in package.infolist():
             texts += [info.filename, str(info.comment), str(info.extra), package.read(info).decode("utf-8", "replace")]
-    if "word/document.xml" in texts:
+            if info.filename.endswith(".xlsx"):  # the data of a slide's chart
+                texts += _extract_zip_texts(package.read(info))
+    if "word/document.xml" in texts or "ppt/presentation.xml" in texts:
         return texts
     book = openpyxl.load_workbook(io.BytesIO(content), data_only=True)
     texts += [str(vars(book.properties)), *(str(name.attr_text) for name in book.defined_names.values())]

@@ -58,7 +58,13 @@ def _save_documents(code: str) -> None:
     for index, name in enumerate(("bill", "bill-sizing", "bill-parts")):
         _save_page(bill, index, f"{name}-{code}.png")
     if code == "en":
-        for edition, kind in (("bill", "pdf"), ("bill", "xlsx"), ("offer", "pdf"), ("annex", "pdf")):
+        for edition, kind in (
+            ("bill", "pdf"),
+            ("bill", "xlsx"),
+            ("offer", "pdf"),
+            ("annex", "pdf"),
+            ("slides", "pptx"),
+        ):
             sample_file = file_content(typed, kind, locale, paper=Paper(edition=edition))
             (SAMPLES_FOLDER / f"{edition}.{kind}").write_bytes(sample_file)
         _save_report()

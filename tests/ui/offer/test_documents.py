@@ -190,3 +190,12 @@ def test_tab_reaches_every_control_of_both_tabs_in_the_order_of_their_blocks(per
         assert owners == sorted(owners)
         buttons = {button for block in blocks for button in block.findChildren(QPushButton)}
         assert {button for button in buttons if button.isVisible() and button.isEnabled()} <= set(visited)
+
+
+def test_the_slides_are_one_file_and_record_no_revision(person: Person) -> None:
+    open_documents(person)
+    person.open_document("slides")
+    assert person.found(QPushButton, "main-action").text() == "Save PowerPoint …"
+    click(person, "main-action")
+    assert [path.suffix for path in person.answers.directory.iterdir()] == [".pptx"]
+    assert person.session.project.revisions == ()
