@@ -181,6 +181,7 @@ def _verify_setup(wine: Wine, setup: Path) -> None:
     require(wine.run(program, "import", f"Z:{inventory}", "--out", f"Z:{project}") == 0, "it read no workbook")
     written = {path.suffix for path in out.rglob("*")}
     require({".pdf", ".xlsx", ".rackwright"} <= written, f"the offer has only {written}")
+    verify_slides(["wine", program], f"Z:{_EXAMPLE}", out, f"Z:{out}", wine.environment)
     verify_pdf_reader(["wine", program], out, f"Z:{out}", wine.environment)
     print_status("the offer is there, and the sizing is that of Linux")
     settings = folder.parents[1] / "rackwright"
@@ -224,6 +225,15 @@ def _write_inventory(path: Path) -> None:
     book.save(path)
 
 
+def verify_slides(
+    command: Sequence[str], project: str, folder: Path, seen_as: str, environment: dict[str, str]
+) -> None:
+    """Check that the program writes slides, whose library reads files of its own."""
+    arguments = ["quote", project, "--document", "slides", "--out", seen_as, *_DATE_OPTION]
+    result = subprocess.run([*command, *arguments], env=environment, input=b"", capture_output=True, check=False)
+    require(list(folder.glob("*.pptx")), f"it made no slides: {result.stderr.decode(errors='replace')[-500:]}")
+
+
 def verify_pdf_reader(command: Sequence[str], folder: Path, seen_as: str, environment: dict[str, str]) -> None:
     """Check that the program's child process reads a PDF; the program knows ``folder`` by the name ``seen_as``."""
     from reportlab.platypus import SimpleDocTemplate, Table
@@ -264,6 +274,7 @@ def verify_debian_package(package: Path, suite: str, display: str) -> None:
         subprocess.run(quote, env=environment, capture_output=True, check=False).returncode == 0, "it made no offer"
     )
     require({path.suffix for path in (root / "srv/offer").iterdir()} == {".pdf", ".xlsx"}, "the offer is not whole")
+    verify_slides([*chroot, "rackwright"], f"/srv/{_EXAMPLE.name}", root / "srv", "/srv", environment)
     verify_pdf_reader([*chroot, "rackwright"], root / "srv", "/srv", environment)
     _verify_file_associations(root, {**environment, "DISPLAY": display})
     run_logged(f"Removing from Debian {suite}", [*chroot, "dpkg", "--purge", "rackwright"])
