@@ -36,16 +36,24 @@ class BillTitles:
     @cached_property
     def sections(self) -> tuple[BillSection, ...]:
         """The sections as they are shown. Training follows the services under their title and in their sum."""
-        is_merged = not any(self._has_own_terms(group) for group in self.offer.groups if group.key in _SERVICES)
         sections: list[BillSection] = []
         for section in bill_sections(self.offer):
-            if is_merged and sections and (sections[-1].heading, section.heading) == _SERVICES:
+            if self._merges_training and sections and (sections[-1].heading, section.heading) == _SERVICES:
                 *blocks, last = sections[-1].blocks
                 merged = replace(last, lines=(*last.lines, *section.lines))
                 sections[-1] = replace(sections[-1], blocks=(*blocks, merged))
             else:
                 sections.append(section)
         return tuple(sections)
+
+    @cached_property
+    def _merges_training(self) -> bool:
+        groups = [group for group in self.offer.groups if group.key in _SERVICES]
+        return len(groups) == len(_SERVICES) and not any(map(self._has_own_terms, groups))
+
+    def summed_heading(self, key: str) -> str:
+        """Return the title of the sum that a bill group counts towards."""
+        return self.heading(_SERVICES[0] if self._merges_training and key in _SERVICES else key)
 
     def _has_own_terms(self, group: BillGroup) -> bool:
         is_renamed = self.heading(group.key) != self.default_heading(group.key)

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Iterable
 from decimal import Decimal
 
@@ -18,12 +19,18 @@ def cost_breakdown(source: DocumentSource) -> list[tuple[str, Decimal]]:
         return []
     once = offer.shared("once")
     yearly = offer.shared("year")
-    return [(source.group_title(key), once[key] + offer.years * yearly[key]) for key in once]
+    shares = defaultdict[str, Decimal](Decimal)
+    for key, amount in once.items():
+        shares[source.bill_titles.summed_heading(key)] += amount + offer.years * yearly[key]
+    return list(shares.items())
 
 
 def cost_breakdown_title(source: DocumentSource) -> Text:
     """Return what the shares are of."""
-    return Text("Net total over {years:year|years} by offer section", years=source.offer.years)
+    text = Text("Net total over {years:year|years} by offer section")
+    if source.offer.discounts:
+        text = Text("Net total over {years:year|years} by section, after the discount")
+    return text.filled(years=source.offer.years)
 
 
 def cost_chapter(source: DocumentSource) -> Iterable[Block]:
