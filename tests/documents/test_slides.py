@@ -155,3 +155,15 @@ def test_the_command_writes_one_file_and_sends_nothing(tmp_path):
     assert "record no revision" in run_command(*arguments, "--send").stderr
     assert run_command(*arguments).returncode == 0
     assert [path.suffix for path in tmp_path.iterdir()] == [".pptx"]
+
+
+@pytest.mark.slow
+def test_the_price_names_a_discount_and_marks_nothing_that_it_does_not_list():
+    deal = deal_of(30).type_server_price(30_000).propose_services().terms(discount_percent=3)
+    (price,) = [slide for slide in slides_of(write_slides(full_offer(deal))) if "Not included" in words_of(slide)]
+    words = words_of(price)
+    assert "after the discount" in words
+    assert "Some hardware prices are indicative" in words
+    (chart,) = charts_of(price)
+    assert list(chart.plots[0].categories)[-1] == "Services"
+    assert sum(chart.series[0].values) == pytest.approx(float(deal.total), abs=0.001)

@@ -7,7 +7,7 @@ from decimal import Decimal
 
 from wizard.documents.blocks import Table, format_cell
 from wizard.documents.offer.business_case import MOVING, STAYING
-from wizard.documents.offer.capacity_summary import STORAGE_STEPS_TITLE, pools_with_raw_capacity, step_rows
+from wizard.documents.offer.capacity_summary import pools_with_raw_capacity, step_rows
 from wizard.documents.offer.cost_chart import cost_breakdown, cost_breakdown_title
 from wizard.documents.offer.source import DocumentSource
 from wizard.documents.slides.deck import Chart, Series
@@ -43,7 +43,7 @@ def storage_charts(source: DocumentSource, rows: Sequence[CapacityRow]) -> Itera
     pools = pools_with_raw_capacity(rows)
     for pool in pools:
         steps = step_rows(source, pool)
-        title = STORAGE_STEPS_TITLE
+        title = Text("From raw to usable: what remains after each step")
         if len(pools) > 1:
             title = Text("{site}: {reason}", site=pool.title, reason=title)
         values = tuple(round(float(step.value / TIB), 2) for step, _ in steps)

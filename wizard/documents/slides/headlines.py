@@ -11,6 +11,7 @@ from wizard.documents.offer.opening import describe_other_vms, describe_system
 from wizard.model.inputs.mail_gateways import mail_gateway_vms
 from wizard.model.results.capacity_summary import capacity_title
 from wizard.model.results.design import Design
+from wizard.model.results.loads import fastest_growth, growth_parameters
 from wizard.model.sales.offer import Offer
 from wizard.model.values.text import Text
 
@@ -86,7 +87,11 @@ def capacity_headline(offer: Offer, cluster: Design, loads: Sequence[Fraction]) 
     text = texts.without_failure
     if cluster.compute.plans_failure:
         text = texts.site_down if cluster.recovery.site_loss_survived else texts.nodes_down
-    return text.filled(percent=headroom or round(max(loads) * 100), n=cluster.compute.failures_tolerated)
+    text = text.filled(percent=headroom or round(max(loads) * 100), n=cluster.compute.failures_tolerated)
+    _, years = growth_parameters(offer.assessment)
+    if years and fastest_growth(offer.assessment) and not headroom:
+        return Text("{headline}, growth included", headline=text)
+    return text
 
 
 def failures_headline(facts: Sequence[KeyFact]) -> Text:

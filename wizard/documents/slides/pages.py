@@ -138,9 +138,11 @@ def _fill(bands: Sequence[_Band], spacing: Spacing, limit: float, *, keeps_table
             continue
         pieces = _split_table(band, room, is_first=is_first) if is_first or not keeps_tables else None
         if pieces is not None:
+            # Without its heading, the rest of a table could be taken for something else.
+            heading = [earlier for earlier in slide[-1:] if isinstance(earlier.only_content, Heading)]
             slide.append(pieces[0])
             waiting.append(pieces[1])
-            slides.append([])
+            slides.append(heading)
         elif is_first:
             slide.append(band)
         else:

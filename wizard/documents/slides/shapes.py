@@ -35,7 +35,6 @@ from wizard.documents.slides.ink import Ink, Run, fill_xml, plain_text, set_fill
 
 _NO_TABLE_STYLE = "{2D5ABB26-0587-4C30-8999-92F81FD0307C}"
 """The built-in style “No Style, No Grid”."""
-_PIXELS_PER_POINT = 4
 _LIST_GAP = 6
 _NOTE_FILLS: dict[NoteTone, Ink] = {"warning": "warning", "blocker": "blocker"}
 
@@ -59,7 +58,7 @@ def add_box(shapes: Any, box: Box, look: PageTheme) -> None:
         case KeyFigures() as figures:
             _add_tiles(shapes, box, figures)
         case Figure() as figure:
-            image = rasterise_scene(figure.scene, look, _PIXELS_PER_POINT)
+            image = rasterise_scene(figure.scene, look)
             add_picture(shapes, image, (box.left, box.top, box.width, box.height), figure.alternative)
         case Chart() as chart:
             _add_titled_chart(shapes, box, chart)

@@ -41,8 +41,8 @@ from wizard.documents.offer.price import (
     budget_notes,
     caveat_blocks,
     describe_status,
-    example_price_notes,
     further_price_notes,
+    licence_notes,
     price_box,
     unconfirmed_price_notes,
 )
@@ -69,6 +69,7 @@ from wizard.model.results.design import Design
 from wizard.model.results.estate import sum_estate
 from wizard.model.results.pools import UNSPECIFIED_STORAGE_NOTICE
 from wizard.model.results.sizing_basis import BASIS_TITLE, sizing_basis
+from wizard.model.sales.example_prices import describe_example_prices
 from wizard.model.sales.offer import Offer
 from wizard.model.values.faults import InputFault
 from wizard.model.values.text import Language, Text
@@ -76,6 +77,7 @@ from wizard.model.values.text import Language, Text
 _MAX_FOOTER_NAME_LENGTH = 50
 _MAX_SITES_IN_TITLE = 45
 _MIN_WARNINGS_ALONE = 4
+_PRICE_SHARE = 0.5
 _ALWAYS_COMPARED = ("topology", "nodes")
 _SHOWN_ELSEWHERE = ("workload.groups", "workload.size_by", "workload.vcpus_per_core", "availability.site_rpo_minutes")
 """The facts of the sizing basis that the key figures, the capacity and the failures have."""
@@ -324,30 +326,35 @@ def _price(source: DocumentSource) -> Iterator[Topic]:
     render = source.formatter.render
     box = price_box(source, with_parts=True)
     amounts = box.parts if box.parts and offer.caveat is None else (box.total, *box.parts[1:])
-    left: list[Part] = [KeyFigures(amounts)]
-    lists = [_list_table(panel) for panel in scope_lists(source).panels]
+    panels = scope_lists(source).panels
+    lists = tuple(map(_list_table, panels))
     chart = price_chart(source)
-    if chart is not None:
-        left.append(chart)
-    elif len(lists) > 1:
-        left.append(lists[0])
     _, status = describe_status(source)
     taxes = " · ".join(f"{fact.label}: {fact.value}" for fact in box.taxes)
+    examples = describe_example_prices(offer.example_items)  # No item is listed, so none can be marked.
     small_print = (
         taxes and f"{taxes}.",
         *budget_notes(source),
         render(status),
-        *example_price_notes(source),
+        examples and render(examples),
         *unconfirmed_price_notes(source),
+        *licence_notes(source, with_amount=False),
     )
-    parts: tuple[Part, ...] = (
-        *(NoteBlock("warning", "", text) for text in _texts_of(caveat_blocks(source))),
-        Halves(tuple(left), tuple(lists[-1:]), left_share=0.56),
-        Paragraph(" ".join(filter(None, small_print)), "small"),
-    )
-    included = tuple(item for panel in scope_lists(source).panels[:1] for item in (f"{panel.title}:", *panel.items))
+    caveats = [NoteBlock("warning", "", text) for text in _texts_of(caveat_blocks(source))]
+    footnote = Paragraph(" ".join(filter(None, small_print)), "small")
     title = render(headlines.price_headline(offer, box.total.value))
-    yield Topic(title, parts, (*included, *further_price_notes(source)))
+    notes = (
+        *(item for panel in panels[:-1] for item in (f"{panel.title}:", *panel.items)),
+        *further_price_notes(source),
+    )
+
+    def topic(left: tuple[Part, ...], right: tuple[Part, ...]) -> Topic:
+        return Topic(title, (*caveats, Halves((KeyFigures(amounts), *left), right, _PRICE_SHARE), footnote), notes)
+
+    if chart is None:
+        yield topic(lists[:-1], lists[-1:])
+    else:
+        yield replace(topic((chart,), lists), if_crowded=(topic((chart,), lists[-1:]),))
 
 
 def _list_table(panel: Panel) -> Table:
