@@ -21,7 +21,7 @@ from typing import Any
 from installer.promised_names import name_sections
 from wizard.cli import build_parser
 from wizard.documents.offer.source_urls import source_url
-from wizard.flow.guided.glossary import load_glossary
+from wizard.flow.guided.glossary import GlossaryTerm, load_glossary
 from wizard.model.inputs.standard import DESIGN_STANDARDS
 from wizard.model.parts.catalogue import Catalogue, Part
 from wizard.model.values.json_schema import DescribedSchema
@@ -98,7 +98,14 @@ def _table(headings: Sequence[str], rows: Iterable[Sequence[str]]) -> str:
 
 def _glossary(locale: Language) -> str:
     terms = sorted(load_glossary(), key=lambda term: term.name(locale).casefold())
-    return "\n\n".join(f"**{term.name(locale)}**\\\n{term.definition(locale)}" for term in terms)
+    return "\n\n".join(_glossary_entry(term, locale) for term in terms)
+
+
+def _glossary_entry(term: GlossaryTerm, locale: Language) -> str:
+    name = term.name(locale)
+    synonyms = [synonym for synonym in term.synonyms[locale.code] if synonym not in name]
+    others = f" · {', '.join(synonyms)}" if synonyms else ""
+    return f"**{name}**{others}\\\n{term.definition(locale)}"
 
 
 def _command_sections() -> dict[str, str]:

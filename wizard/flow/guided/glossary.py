@@ -7,6 +7,7 @@ import tomllib
 from collections.abc import Iterator
 from dataclasses import dataclass
 from functools import cache
+from itertools import chain
 
 from wizard.assets import AssetKind, asset_folder
 from wizard.model.values.text import Language, Text
@@ -21,6 +22,10 @@ class GlossaryTerm:
     names: dict[str, str]
     definitions: dict[str, str]
     pattern: re.Pattern[str]
+    synonyms: dict[str, tuple[str, ...]]
+    """The trade's other names, by language. The manual's search treats them all as this term."""
+    explains_labels: bool
+    """Whether a label that uses the term gets a button with its definition."""
 
     def name(self, language: Language) -> str:
         """Return the term in the given language."""
@@ -29,6 +34,12 @@ class GlossaryTerm:
     def definition(self, language: Language) -> str:
         """Return the definition in the given language."""
         return self.definitions.get(language.code, self.definitions["en"])
+
+    @property
+    def all_names(self) -> tuple[str, ...]:
+        """The names and synonyms in every language, without a name's explanation in brackets."""
+        names = (name.partition(" (")[0] for name in self.names.values())
+        return tuple(dict.fromkeys((*names, *chain.from_iterable(self.synonyms.values()))))
 
 
 @cache
@@ -41,6 +52,8 @@ def load_glossary() -> tuple[GlossaryTerm, ...]:
             {code: entry[code] for code in LANGUAGES if code in entry},
             {code: entry[f"text_{code}"] for code in LANGUAGES if code in entry},
             _term_pattern([entry["en"], *entry.get("words", [])]),
+            {code: tuple(entry.get(f"also_{code}", ())) for code in LANGUAGES},
+            entry.get("explains_labels", True),
         )
         for term_id, entry in data.items()
     ]
@@ -62,7 +75,8 @@ def _word_pattern(word: str) -> str:
 def terms_in_templates(*templates: str) -> tuple[GlossaryTerm, ...]:
     """Return the terms used in English templates, in order of first occurrence."""
     text = " ".join(templates)
-    matches = [(match.start(), term) for term in load_glossary() if (match := term.pattern.search(text)) is not None]
+    terms = (term for term in load_glossary() if term.explains_labels)
+    matches = [(match.start(), term) for term in terms if (match := term.pattern.search(text)) is not None]
     return tuple(term for _, term in sorted(matches, key=lambda pair: pair[0]))
 
 
