@@ -145,7 +145,7 @@ def test_the_guide_is_searched_by_keyboard(open_window: OpenWindow) -> None:
     assert guide.browser.textCursor().selectedText().casefold() == "quorum"
     assert "Recovery point objective" in guide.browser.toPlainText()
     person.press("Ctrl+F")
-    person.write("nobody wrote this")
+    person.write("xylophone lessons")
     person.press("Return")
     assert guide.page_list.item(0).text() == "No results"
     assert guide.search_field.hasFocus()

@@ -5,13 +5,23 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
+from math import log
+from operator import mul
 from typing import Final
+
+from wizard.flow.guided.guide_query import Subject, query_subjects, significant_words
 
 _HEADING: Final = re.compile(r"^#+ +(.+)$", re.MULTILINE)
 _IMAGE: Final = re.compile(r"!\[.*?\]\(.*?\)")
 _MARKUP: Final = re.compile(r"[*`|]|\]\(.*?\)|\[")
 """Emphasis, code marks, table bars and all of a link but its text: “**[Sites](sites.md)**” leaves “Sites”."""
 _NON_ANCHOR_CHARS: Final = re.compile(r"[^\w\s-]")
+# The weights are our judgement, checked against the queries in tests/flow/guided/test_guide_search.py.
+_HEADING_WEIGHT: Final = 2.5
+_BODY_WEIGHT: Final = 2.5
+_PARTIAL_WEIGHT: Final = 0.7
+_USUAL_LENGTH: Final = 600
+_ENOUGH_RESULTS: Final = 3
 
 
 @dataclass(frozen=True, slots=True)
@@ -47,11 +57,44 @@ def split_sections(page: str, markdown: str) -> Iterator[GuideSection]:
 
 
 def search_sections(sections: Iterable[GuideSection], query: str) -> tuple[GuideSection, ...]:
-    """Return the sections that contain all query words, heading matches first."""
-    words = query.casefold().split()
-    ranked = [
-        (sum(word not in section.heading.casefold() for word in words), section)
-        for section in sections
-        if all(word in f"{section.heading} {section.body}".casefold() for word in words)
-    ]
-    return tuple(section for _, section in sorted(ranked, key=lambda pair: pair[0]))
+    """Return the sections about a query, the best first.
+
+    A section must have all of the query's subjects, or their synonyms. If hardly any has, it may lack one of several.
+    """
+    candidates = tuple(sections)
+    titles: dict[str, str] = {}
+    for section in candidates:
+        titles.setdefault(section.page, section.heading)
+    subjects = query_subjects(query)
+    weights = [[_weigh(subject, section, titles[section.page]) for section in candidates] for subject in subjects]
+    rarities = [log(1 + len(candidates) / (1 + sum(map(bool, column)))) for column in weights]
+    complete: list[tuple[float, GuideSection]] = []
+    partial: list[tuple[float, GuideSection]] = []
+    for section, own_weights in zip(candidates, zip(*weights, strict=True), strict=False):
+        score = sum(map(mul, own_weights, rarities)) * (1 + _heading_share(subjects, section))
+        missing = own_weights.count(0)
+        if not missing:
+            complete.append((score, section))
+        elif missing == 1 and len(subjects) > 1:
+            partial.append((score, section))
+    # A section that lacks a word still counts if it answers the others better, as its heading may do.
+    least = max((score for score, _ in complete), default=0) if len(complete) >= _ENOUGH_RESULTS else 0
+    found = complete + [(score * _PARTIAL_WEIGHT, section) for score, section in partial if score > least]
+    return tuple(section for _, section in sorted(found, key=lambda pair: -pair[0]))
+
+
+def _weigh(subject: Subject, section: GuideSection, page_title: str) -> float:
+    """Return how much a section is about a subject; 0 if it does not mention it."""
+    weight = _HEADING_WEIGHT * subject.strength_in(section.heading) + subject.strength_in(page_title)
+    # As in BM25, each further mention adds less, and a long section needs more of them.
+    mentions = subject.mentions_in(section.body)
+    return weight + _BODY_WEIGHT * mentions / (mentions + 1 + len(section.body) / _USUAL_LENGTH)
+
+
+def _heading_share(subjects: Iterable[Subject], section: GuideSection) -> float:
+    """Return the share of a heading that the query covers, so that “Quorum” beats a long question about it."""
+    rest = section.heading
+    for subject in subjects:
+        rest = subject.removed_from(rest)
+    words = len(significant_words(section.heading))
+    return max(1 - len(significant_words(rest)) / words, 0) if words else 0

@@ -1,0 +1,130 @@
+"""What a query of the manual asks for: its words in any form, and their synonyms from the glossary."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+from functools import cache
+from typing import Final
+
+from wizard.flow.guided.glossary import load_glossary
+
+_WORD: Final = re.compile(r"\w+")
+_ENDING: Final = re.compile(r"(?<=\w{4})(?:ies|ed|en|y)$|(?<=\w{3})(?:ing|es|e|(?<!s)s)$")
+"""An English or German ending, as in “prices”, “sizing” and “Lizenzen”."""
+_ANY_ENDING: Final = "(?:ing|ies|ed|en|es|[ensy])?"
+_DERIVATION: Final = re.compile(r"(?<=\w{5})(?:ion|ier|ung)$")
+"""What “migration” has beyond “migrate”, or “exportieren” beyond “Export”."""
+_MAX_ABBREVIATION: Final = 3
+_MIN_PREFIX: Final = 5
+"""A typed stem of this length may begin a longer word. A shorter one would find “Corosync” for “core”."""
+_MIN_COMPOUND_PART: Final = 6
+"""A typed stem of this length also counts inside a word, as “Angebot” does in “Richtpreisangebot”."""
+_GAP: Final = r"[\s+-]+"
+_MAX_WORDS: Final = 12
+_MAX_NAME_WORDS: Final = 4
+_SYNONYM_STRENGTH: Final = 0.85
+_FILLER: Final = (
+    "a an and are as at be by can do does for from get how i if in is it me my of on or should the this to we what "
+    "when where which why with you your "
+    "am auf das dem den der die ein eine einem einen einer es für ich im ist kann mein meine meinen mit oder sie "
+    "sind und von warum was welche wenn wie wird wo zu zum"
+)
+_FILLER_WORDS: Final = frozenset(_FILLER.split())
+
+
+@dataclass(frozen=True, slots=True)
+class Subject:
+    """A word of a query, or several that form a term."""
+
+    words: re.Pattern[str]
+    synonyms: re.Pattern[str] | None = None
+
+    def strength_in(self, text: str) -> float:
+        """Return 1 if a text has the typed words, somewhat less for a synonym, and otherwise 0."""
+        if self.words.search(text):
+            return 1
+        return _SYNONYM_STRENGTH if self.synonyms is not None and self.synonyms.search(text) else 0
+
+    def mentions_in(self, text: str) -> float:
+        """Return the number of mentions, in which a synonym counts somewhat less."""
+        synonyms = 0 if self.synonyms is None else len(self.synonyms.findall(text))
+        return len(self.words.findall(text)) + _SYNONYM_STRENGTH * synonyms
+
+    def first_mention(self, text: str) -> str:
+        """Return the words with which a text first mentions the subject; empty if it does not."""
+        match = self.words.search(text) or (self.synonyms and self.synonyms.search(text))
+        return match[0] if match else ""
+
+    def removed_from(self, text: str) -> str:
+        """Return a text without the mentions."""
+        rest = self.words.sub("", text)
+        return rest if self.synonyms is None else self.synonyms.sub("", rest)
+
+
+def significant_words(text: str) -> list[str]:
+    """Return the words of a text in lower case, without those such as “how” and “the”."""
+    return [word for word in _WORD.findall(text.lower()) if word not in _FILLER_WORDS]
+
+
+def query_subjects(query: str) -> list[Subject]:
+    """Return the subjects of a query. The longest name of a term wins, so “disaster recovery” is one subject."""
+    words = _WORD.findall(query.lower())[:_MAX_WORDS]
+    subjects = []
+    while words:
+        lengths = range(min(len(words), _MAX_NAME_WORDS), 0, -1)
+        length = next((length for length in lengths if _key(words[:length]) in _names_by_key()), 1)
+        typed = words[:length]
+        del words[:length]
+        if length == 1 and typed[0] in _FILLER_WORDS:
+            continue
+        names = (_WORD.findall(name.lower()) for name in _names_by_key().get(_key(typed), ()))
+        synonyms = "|".join(_GAP.join(map(_word_pattern, name)) for name in names if name != typed)
+        own = _GAP.join(map(_typed_pattern, typed))
+        subjects.append(Subject(re.compile(own), re.compile(synonyms) if synonyms else None))
+    return subjects
+
+
+def _stem(word: str) -> str:
+    """Return a word without its ending. Of the abbreviations, only a known one such as “VMs” has a plural."""
+    if len(word) <= _MAX_ABBREVIATION:
+        return word[:-1] if word.endswith("s") and word[:-1].upper() in _abbreviations() else word
+    return _ENDING.sub("", word)
+
+
+def _key(words: Sequence[str]) -> str:
+    """Return what the spellings of a name have in common: “off-site copy” and “offsite copies” have one key."""
+    return _stem("".join(words))
+
+
+@cache
+def _abbreviations() -> frozenset[str]:
+    return frozenset(name for term in load_glossary() for name in term.all_names if name.isupper())
+
+
+@cache
+def _names_by_key() -> Mapping[str, tuple[str, ...]]:
+    names: dict[str, tuple[str, ...]] = {}
+    for term in load_glossary():
+        for key in {_key(_WORD.findall(name.lower())) for name in term.all_names}:
+            names[key] = (*names.get(key, ()), *term.all_names)
+    return names
+
+
+def _word_pattern(word: str) -> str:
+    """Return the regex for a whole word with any ending. An abbreviation is in capitals, so “HA” is not “has”."""
+    stem = _stem(word)
+    if stem.upper() in _abbreviations():
+        return rf"\b{stem.upper()}s?\b"
+    return rf"(?i:\b{stem}{_ANY_ENDING}\b)"
+
+
+def _typed_pattern(word: str) -> str:
+    """Return the regex for a typed word, which may be unfinished or part of a compound."""
+    stem = _DERIVATION.sub("", _stem(word))
+    if len(stem) < _MIN_PREFIX:
+        return _word_pattern(word)
+    start = "" if len(stem) >= _MIN_COMPOUND_PART else r"\b"
+    letters = "-?".join(stem)  # “offsite” finds “off-site”.
+    return rf"(?i:{start}{letters}\w*)"
