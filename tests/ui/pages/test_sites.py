@@ -94,6 +94,18 @@ def test_branches_set_ha_per_site_and_assign_vms(open_window):
     assert (view.model().index(1, 4).data(), tick.checkState()) == ("yes", Qt.CheckState.Checked)
 
 
+def test_a_ticked_restart_still_shows_its_price(open_window):
+    person = open_sites(open_window, deal_of(12, "branches").project)
+    before = person.session.offer_total()
+    tick = person.found(QCheckBox, "branch-restart-0")
+    person.click(tick)
+    person.wait()
+    surcharge = person.session.offer_total() - before
+    assert surcharge > 0
+    person.qtbot.waitUntil(lambda: f"{surcharge:,.0f}" in person.words(), timeout=60_000)
+    assert tick.accessibleDescription().startswith(f"{surcharge:,.0f}")
+
+
 def test_plain_mode_asks_for_a_standby_site_and_states_both_losses(open_window):
     person = open_sites(open_window, sites.project_with_sites({}, [sites.servers(8)], {}))
     switch_to_plain_mode(person)

@@ -5,8 +5,9 @@ import pytest
 from tests.support.days import DAY
 from tests.support.deals import deal_of
 from wizard.flow.today.prices import today_prices
+from wizard.flow.today.switches import Sentence
 from wizard.model.inputs.answers import with_answers
-from wizard.model.values.text import ENGLISH
+from wizard.model.values.text import ENGLISH, Text
 from wizard.ui.today.switches import ExistingSwitches
 
 pytestmark = pytest.mark.slow
@@ -61,6 +62,14 @@ def test_slow_switches_are_replaced_or_warned_of(person, qtbot, pin, level, text
     switches = open_switches(person, qtbot, deal_of(30, existing__switch_gbps=1, preferences__vm_gbps=pin).project)
     assert sentence(switches).startswith(text)
     assert (switches.sentence.property("level") or "") == level
+
+
+def test_a_warning_keeps_its_colour_before_a_second_sentence(person, qtbot, monkeypatch):
+    sentences = (Sentence(Text("Too slow."), is_warning=True), Sentence(Text("Faster ones cost more.")))
+    monkeypatch.setattr("wizard.ui.today.switches.describe_selected_speed", lambda *_: sentences)
+    switches = open_switches(person, qtbot, deal_of(5).project)
+    assert sentence(switches) == "Too slow. Faster ones cost more."
+    assert switches.sentence.property("level") == "warning"
 
 
 def test_another_speed_is_a_fifth_segment_and_prices_need_vms(person, qtbot):
