@@ -7,13 +7,14 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
+from tests.support.brands import write_brand
 from tests.support.documents import sample
 from wizard.assets import AssetKind, asset_folder
 from wizard.flow.export.branding import BrandingService
 from wizard.model.inputs.brand import BRAND_TEXT_KINDS, Brand, BrandFile
 from wizard.model.values.text import ENGLISH
 from wizard.persistence import files
-from wizard.persistence.brands import brand_version, configured_brand, read_brand, replace_brand, write_brand
+from wizard.persistence.brands import brand_version, configured_brand, read_brand, replace_brand
 from wizard.persistence.faults import FileFault, SaveFault
 from wizard.persistence.settings import FOLDER_VARIABLE, read_settings
 

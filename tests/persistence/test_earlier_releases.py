@@ -8,6 +8,7 @@ from pathlib import Path
 
 import pytest
 
+from tests.support.brands import write_brand
 from tests.support.deals import Deal
 from tests.support.documents.reading import pdf_text
 from wizard.engine.requirements.held_concessions import held_concessions
@@ -18,7 +19,7 @@ from wizard.flow.project.planning_rules import project_rules
 from wizard.flow.quoting import order_contents
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.stored.sent_result import stored_offer
-from wizard.persistence.brands import read_brand, write_brand
+from wizard.persistence.brands import read_brand
 from wizard.persistence.catalogues import read_catalogue
 from wizard.persistence.languages import language
 from wizard.persistence.projects import plain_project, read_layout, read_project

@@ -233,12 +233,6 @@ def _brand_files(path: Path) -> set[Path]:
     return {path, *(root / name for name in names if real_path(root / name).is_relative_to(real_path(root)))}
 
 
-def write_brand(brand: Brand, folder: Path) -> Path:
-    """Write a branding in place of any other in a folder, and return its ``brand.toml``."""
-    replace_brand(brand, folder, None)
-    return folder / BRAND_FILE
-
-
 def replace_brand(brand: Brand, folder: Path, instead_of: str | None) -> str:
     """Write a branding in place of one version, and return the new version. Other files in the folder are kept.
 

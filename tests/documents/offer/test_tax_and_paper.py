@@ -8,6 +8,7 @@ import openpyxl
 import pikepdf
 import pytest
 
+from tests.support.brands import write_brand
 from tests.support.days import DAY
 from tests.support.documents.reading import pdf_text, workbook_cells
 from tests.support.features import SIZER, project_data
@@ -18,7 +19,7 @@ from wizard.model.inputs.offer_terms import Particulars
 from wizard.model.inputs.project import Project
 from wizard.model.values.faults import InputFault
 from wizard.model.values.text import ENGLISH
-from wizard.persistence.brands import read_brand, write_brand
+from wizard.persistence.brands import read_brand
 
 
 def offer_for(country, usual=None, **terms):

@@ -6,6 +6,7 @@ from pathlib import Path
 
 import pytest
 
+from tests.support.brands import write_brand
 from tests.support.days import DAY
 from tests.support.flow.remedies import SIZER, example_with_answers, size_and_build_offer
 from wizard.flow.export.revisions import freeze_revision
@@ -20,7 +21,7 @@ from wizard.model.inputs.brand import Brand
 from wizard.model.inputs.offer_terms import Particulars, VendorContact
 from wizard.model.inputs.project import Project
 from wizard.model.values.text import ENGLISH
-from wizard.persistence.brands import read_brand, write_brand
+from wizard.persistence.brands import read_brand
 from wizard.persistence.projects import project_text
 
 DRAFT = example_with_answers(answers={"customer.address": "Lane 2", "offer.discount_percent": 3})

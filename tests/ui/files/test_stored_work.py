@@ -6,6 +6,7 @@ from threading import Event, Timer
 
 import pytest
 
+from tests.support.brands import write_brand
 from tests.support.days import DAY
 from tests.support.deals import deal_of
 from tests.support.documents.reading import pdf_text
@@ -20,7 +21,7 @@ from wizard.flow.prices.service import CatalogueService
 from wizard.model.inputs.answers import with_answers
 from wizard.model.inputs.brand import Brand, BrandFile
 from wizard.model.values.text import Text
-from wizard.persistence.brands import read_brand, write_brand
+from wizard.persistence.brands import read_brand
 from wizard.persistence.catalogues import read_catalogue
 from wizard.persistence.home import settings_path
 from wizard.persistence.projects import read_project

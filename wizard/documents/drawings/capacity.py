@@ -91,16 +91,15 @@ class CapacitySegment(NamedTuple):
     fill: ColourRole
     size: int
     name: str
-    text_colour: ColourRole
 
 
 def capacity_segments(storage: Storage, formatter: Formatter) -> list[CapacitySegment]:
     """Return the segments of the bar; their sizes add up to the raw capacity."""
     redundancy, reserve, usable = capacity_steps(storage.raw_bytes, storage.nominal_bytes, storage.usable_bytes)
     parts = [
-        CapacitySegment("accent", usable.size, formatter.render(usable.name), "paper"),
-        CapacitySegment("reserve", reserve.size, formatter.render(reserve.name), "ink"),
-        CapacitySegment("copies", redundancy.size, formatter.render(redundancy.name), "ink"),
+        CapacitySegment("accent", usable.size, formatter.render(usable.name)),
+        CapacitySegment("reserve", reserve.size, formatter.render(reserve.name)),
+        CapacitySegment("copies", redundancy.size, formatter.render(redundancy.name)),
     ]
     return [part for part in parts if part.size > 0] if storage.raw_bytes else parts[:1]
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
+from collections.abc import Mapping
 from typing import Any, Final
 
 from PySide6.QtCore import Signal
@@ -11,7 +11,7 @@ from PySide6.QtWidgets import QHBoxLayout, QTextEdit
 
 from wizard.documents.offer.branding import PLACEHOLDERS, BrandProblem
 from wizard.model.inputs.brand import BrandTextKind
-from wizard.model.values.text import Language, Text
+from wizard.model.values.text import Text
 from wizard.ui import theme
 from wizard.ui.branding.editor import BrandEditor
 from wizard.ui.text import i18n
@@ -53,9 +53,7 @@ class TextsCard(Card):
 
     language_changed = Signal(str)
 
-    def __init__(
-        self, editor: BrandEditor, languages: Mapping[str, str], load_language: Callable[[str], Language]
-    ) -> None:
+    def __init__(self, editor: BrandEditor, languages: Mapping[str, str]) -> None:
         super().__init__(
             tr("Texts and terms"),
             tr(
@@ -64,7 +62,6 @@ class TextsCard(Card):
             ),
         )
         self._brand_editor = editor
-        self._load_language = load_language
         self._problems: tuple[BrandProblem, ...] = ()
         self.slot_combo = ComboBox()
         self.language = ComboBox()

@@ -71,7 +71,7 @@ class BrandingTool(EditingTool):
         self.vendor_details = VendorDetailsCard(self.editor, self.session.services.languages)
         column.addWidget(self.vendor_details)
         yield from self.vendor_details.build()
-        self.texts = TextsCard(self.editor, self.session.services.languages, self.session.services.language)
+        self.texts = TextsCard(self.editor, self.session.services.languages)
         column.addWidget(self.texts)
         column.addStretch(1)
         yield
