@@ -1,4 +1,4 @@
-"""The Today step, from an import and from typed hosts."""
+"""The Current setup step, from an import and from typed hosts."""
 
 from itertools import combinations
 

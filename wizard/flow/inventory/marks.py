@@ -52,7 +52,7 @@ def _is_as_read(group: GuestGroup, vm: SourceVm, mark: ListMark, inventory: Stor
 
 
 def other_doubts(inventory: StoredInventory) -> list[ImportNote]:
-    """Return the open doubts that concern no single cell. The Today step asks about the sites."""
+    """Return the open doubts that concern no single cell. The Current setup step asks about the sites."""
     return [note for note in inventory.assumptions if note.is_doubt and not (note.mark or note.is_site_question)]
 
 

@@ -1,4 +1,4 @@
-"""The Today step: what runs now, the answers about what moves, and their effect on the price.
+"""The Current setup step: what runs now, the answers about what moves, and their effect on the price.
 
 The import stores what each VM's name and annotation suggest, but not the annotation. ``model/imported/vm_proposals.py``
 turns that and the choices into proposals, and ``source_clusters.py`` beside it proposes each cluster's target. This

@@ -51,7 +51,7 @@ def assess_arrays(project: Project, clusters: Sequence[PlannedCluster]) -> Array
 
 
 def clusters_to_decide(project: Project) -> list[PlannedCluster]:
-    """Return the clusters of the Today step. One with a short array has the further way of replacing only that."""
+    """Return the clusters of Current setup. One with a short array has the further way of replacing only that."""
     clusters = reusable_clusters(project)
     short = assess_arrays(project, [cluster for cluster in clusters if not cluster.is_running]).short
     return [replace(cluster, has_short_array=cluster.place in short) for cluster in clusters]

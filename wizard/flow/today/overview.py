@@ -1,4 +1,4 @@
-"""What runs today, for the whole project and for each of its sites, in the words of the Today step."""
+"""What runs today, for the whole project and for each of its sites, in the words of the Current setup step."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""What the Today step says about a way of reusing hardware."""
+"""What the Current setup step says about a way of reusing hardware."""
 
 from __future__ import annotations
 

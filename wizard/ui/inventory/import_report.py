@@ -78,7 +78,7 @@ class ImportReport(QWidget):
     def _show_notes(self) -> None:
         inventory = self._shown or StoredInventory()
         notes = sorted((*inventory.file_notes, *inventory.choice_notes), key=lambda note: not note.is_doubt)
-        # The Today step asks about the sites, and the list shows its marks.
+        # The Current setup step asks about the sites, and the list shows its marks.
         notes = [note for note in notes if not (note.is_site_question or note.mark)]
         first = min(_MAX_DOUBTS, sum(note.is_doubt for note in notes))
         rest = notes[first:]

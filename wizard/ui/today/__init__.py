@@ -1,1 +1,1 @@
-"""The cards of the Today step."""
+"""The cards of the Current setup step."""

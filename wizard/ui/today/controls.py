@@ -1,4 +1,4 @@
-"""The card and the drop-down list that the decisions of the Today step share."""
+"""The card and the drop-down list that the decisions of the Current setup step share."""
 
 from __future__ import annotations
 

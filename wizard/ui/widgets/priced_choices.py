@@ -94,7 +94,7 @@ class PricedTile(TileButton):
 
 
 class TodayLink(QWidget):
-    """A sentence with a link to the Today step, which alone asks what is kept."""
+    """A sentence with a link to the Current setup step, which alone asks what is kept."""
 
     def __init__(self, session: Session, text: str) -> None:
         super().__init__()
