@@ -144,10 +144,9 @@ def _tutorial_pictures(qapp: QApplication, window: MainWindow, code: str) -> Ite
     _show_step(qapp, window, StepId.WORKLOAD)
     yield GuidePicture("first-step", window)
     window.session.open(tutorial.typed_deal(language(code)), None)
-    if code == "en":  # Only the README shows it.
-        _show_step(qapp, window, StepId.WORKLOAD)
-        yield GuidePicture("wizard", window)
     yield GuidePicture("design", _show_step(qapp, window, StepId.DESIGN))
+    if code == "en":  # Only the README shows it.
+        yield GuidePicture("wizard", window)
     window.resize(*_WIDE_WINDOW_SIZE)
     page = window.view.stack.currentWidget()
     for name in ("sizing", "alternatives"):
