@@ -6,6 +6,7 @@ from fractions import Fraction
 
 import pytest
 
+from tests.support.days import DAY
 from tests.support.property_runs import example_count
 from tests.support.tender.schedules import (
     HEADER,
@@ -119,6 +120,21 @@ def test_a_completed_schedule_follows_a_price_and_asks_about_a_further_node(town
     divided = change(town, larger, choices.use_buyers_quantity, "1.1")
     assert any("You chose to divide" in str(task) for task in schedule_tasks(priced(town, divided)))
     assert row_named(priced(town, with_answer(divided, "preferences.nodes_per_site", 5)), "1.1").state == "differs"
+
+
+def test_an_option_with_an_earlier_price_is_named_until_it_is_updated(town):
+    def outdated(project):
+        return [remark for remark in offer_of(project).remarks if remark.kind == "outdated-option-price"]
+
+    project = completed(town)
+    assert not outdated(project)
+    chassis = offer_of(project).lines[0]
+    dearer = change_position(project, chassis, unit_net=chassis.unit_net + 100)
+    (remark,) = outdated(dearer)
+    assert "wie Pos" in str(remark.text)
+    assert not outdated(choices.with_current_options(dearer, priced(town, dearer)))
+    option = next(line for line in offer_of(dearer).lines if line.key == remark.key)
+    assert not outdated(change_position(dearer, option, unit_net=Decimal(9000), price_date=DAY))
 
 
 def test_a_button_adopts_the_buyers_term_or_days(tmp_path):

@@ -11,9 +11,19 @@ from PySide6.QtTest import QTest
 from tests.support.days import DAY
 from tests.support.documents.reading import pdf_text
 from tests.support.tender.bids import sizer_with_firm_prices
-from tests.support.tender.schedules import HEADER, PROJECT, stored_values, write_form, write_town_form
+from tests.support.tender.schedules import (
+    HEADER,
+    PROJECT,
+    block_named,
+    priced,
+    read_form,
+    row_named,
+    stored_values,
+    write_form,
+    write_town_form,
+)
 from tests.support.ui import fakes
-from tests.support.ui.at_offer import finalise, open_documents
+from tests.support.ui.at_offer import click_tab, finalise, open_documents
 from tests.support.ui.tender_tool import (
     EXAMPLE,
     blockers,
@@ -23,8 +33,9 @@ from tests.support.ui.tender_tool import (
     wait_until_idle,
 )
 from wizard.app import build_services
-from wizard.flow.offer.position_edits import change_terms
+from wizard.flow.offer.position_edits import change_position, change_terms
 from wizard.persistence.projects import read_project
+from wizard.tender.schedule.choices import offer_unit_of
 from wizard.tender.service import TenderService
 
 pytestmark = pytest.mark.slow
@@ -135,3 +146,16 @@ def test_a_sent_bid_restores_its_filled_form(open_window, tmp_path):
     restored = services.export_revision(person.session.path, revision, tmp_path / "again")
     assert next(file for file in restored if file.name == sent.name).read_bytes() == sent.read_bytes()
     person.window.tools.shut_down()
+
+
+def test_prices_names_an_option_whose_block_has_become_dearer(open_window, tmp_path):
+    schedule = priced(read_form(write_town_form(tmp_path / "form.xlsx")))
+    project = offer_unit_of(PROJECT, schedule, row_named(schedule, "4.1"), block_named(schedule, "nodes"))
+    chassis = schedule.offer.lines[0]
+    person = open_window(replace(build_services(), today=lambda: DAY), fakes.Answers())
+    for surcharge in (0, 100):
+        person.session.open(change_position(project, chassis, unit_net=chassis.unit_net + surcharge), None)
+        person.wait()
+        open_documents(person)
+        click_tab(person, "prices")
+        assert ("still has its earlier unit price" in person.words(person.window)) == bool(surcharge)

@@ -6,10 +6,10 @@ from collections.abc import Iterator, Sequence
 from decimal import Decimal
 from typing import Final, NamedTuple
 
+from wizard.flow.offer.bid_blocks import SERVER_KINDS, BidBlock
 from wizard.model.labels.names import join_texts
 from wizard.model.values.money import to_cents
 from wizard.model.values.text import Text
-from wizard.tender.schedule.blocks import SERVER_KINDS, BidBlock
 from wizard.tender.schedule.form import ScheduleForm
 from wizard.tender.schedule.pricing import PricedPosition, PricedSchedule
 

@@ -8,6 +8,7 @@ from fractions import Fraction
 from itertools import count
 from typing import Any, Final, cast
 
+from wizard.flow.offer.bid_blocks import MONTHS_PER_UNIT, OWN_ITEM, BidBlock, share_after_discounts
 from wizard.flow.offer.position_edits import add_position, change_position, replace_offer_lists
 from wizard.model.inputs.answers import validated_copy, with_answer
 from wizard.model.inputs.offer_terms import OfferGroup, OwnPosition, SalesUnit
@@ -17,11 +18,10 @@ from wizard.model.values.faults import InputFault
 from wizard.model.values.money import to_cents
 from wizard.model.values.text import Text
 from wizard.model.values.units import MONTHS_PER_YEAR
-from wizard.tender.schedule.blocks import OWN_ITEM, BidBlock, share_after_discounts
 from wizard.tender.schedule.form import Position
-from wizard.tender.schedule.pricing import PricedPosition, PricedSchedule, difference_key, match_entries, unit_price_of
+from wizard.tender.schedule.pricing import PricedPosition, PricedSchedule, difference_key, match_entries
 from wizard.tender.schedule.proposal import heading_for
-from wizard.tender.schedule.quantities import MONTHS_PER_UNIT, Difference, one_off_cell
+from wizard.tender.schedule.quantities import Difference, one_off_cell
 
 MAX_PRICE: Final = 10**9
 _ITEM_PREFIX: Final = "schedule-"
@@ -140,7 +140,7 @@ def offer_unit_of(project: Project, schedule: PricedSchedule, row: PricedPositio
     """Offer an option at the price of one unit of a block. It becomes an optional item of the bid."""
     if added_item(project, row) is None:
         project = unassign_blocks(project, row.blocks)
-    price = unit_price_of(block, row.position, schedule.offer.years)
+    price = block.unit_price(row.position.unit, schedule.offer.years)
     return _with_item(project, schedule, row, price, cast("OfferGroup", block.lines[0].group), block.key)
 
 
@@ -190,7 +190,7 @@ def with_current_options(project: Project, schedule: PricedSchedule) -> Project:
     for row in schedule.rows:
         item = added_item(project, row)
         if item is not None and row.unit_of is not None and item.price_date is None:
-            price = unit_price_of(row.unit_of, row.position, schedule.offer.years)
+            price = row.unit_of.unit_price(row.position.unit, schedule.offer.years)
             if price != item.unit_net:
                 changes[item.id] = {"unit_net": price}
     return _with_item_fields(project, changes) if changes else project

@@ -9,17 +9,16 @@ from decimal import Decimal
 from fractions import Fraction
 from typing import Literal, NamedTuple
 
+from wizard.flow.offer.bid_blocks import BidBlock, bid_blocks
 from wizard.model.inputs.price_schedule import ScheduleChoices, ScheduleEntry
 from wizard.model.sales.offer import Offer
 from wizard.model.values.money import ZERO, to_cents
 from wizard.model.values.units import MONTHS_PER_YEAR
 from wizard.tender.buyer_files.calculator import Amount, Calculator, CellId
 from wizard.tender.buyer_files.formula_tree import UnknownFormulaError
-from wizard.tender.schedule.blocks import BidBlock, bid_blocks
 from wizard.tender.schedule.form import Position, PriceCell, ScheduleForm
 from wizard.tender.schedule.proposal import propose_positions
 from wizard.tender.schedule.quantities import (
-    MONTHS_PER_UNIT,
     Difference,
     find_differences,
     one_off_cell,
@@ -202,7 +201,7 @@ def _price_row(row: PricedPosition, blocks: Mapping[str, BidBlock], offer: Offer
         if entry.unit_of not in blocks:
             return replace(row, state="unpriced")
         source = blocks[entry.unit_of]
-        item = _at_unit_price(row.blocks[0], unit_price_of(source, position, years))
+        item = _at_unit_price(row.blocks[0], source.unit_price(position.unit, years))
         row = replace(row, blocks=(item, *row.blocks[1:]), unit_of=source)
     if any(block.lacks_price for block in (*row.blocks, *filter(None, [row.unit_of]))):
         return replace(row, state="unpriced")
@@ -215,17 +214,6 @@ def _price_row(row: PricedPosition, blocks: Mapping[str, BidBlock], offer: Offer
         return replace(row, state="unpriced")
     amount = sum((Fraction(price.price) * price.payments for price in prices), Fraction(0))
     return replace(row, state="priced", prices=prices, amount=amount)
-
-
-def unit_price_of(block: BidBlock, position: Position, years: int) -> Decimal:
-    """Return the price of one unit before the discounts on sums, which apply to the optional item in its turn."""
-    once = block.undiscounted("once", with_spares=False)
-    yearly = block.undiscounted("year")
-    unit = position.unit.removeprefix("node-")
-    if yearly and unit in MONTHS_PER_UNIT:
-        units = 1 if unit == position.unit else block.other_count or block.count or 1
-        return to_cents(yearly * MONTHS_PER_UNIT[unit] / MONTHS_PER_YEAR / units)
-    return to_cents((once + years * yearly) / (block.count or 1))
 
 
 def _at_unit_price(item: BidBlock, price: Decimal) -> BidBlock:

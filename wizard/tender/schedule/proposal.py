@@ -6,10 +6,10 @@ from collections.abc import Mapping, Sequence
 from functools import lru_cache
 from typing import Final, NamedTuple
 
+from wizard.flow.offer.bid_blocks import OWN_ITEM, SERVER_KINDS, SUBSCRIPTION_KINDS, BidBlock
 from wizard.flow.offer.services import service_key_of
 from wizard.importers.columns.headings import compile_patterns
 from wizard.model.inputs.offer_terms import OfferGroup
-from wizard.tender.schedule.blocks import OWN_ITEM, SERVER_KINDS, SUBSCRIPTION_KINDS, BidBlock
 from wizard.tender.schedule.form import Position
 from wizard.tender.schedule.quantities import find_differences
 

@@ -4,17 +4,16 @@ from __future__ import annotations
 
 import re
 from collections import defaultdict
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from fractions import Fraction
 from typing import Final, Literal, NamedTuple
 
+from wizard.flow.offer.bid_blocks import MONTHS_PER_UNIT, OWN_ITEM, BidBlock
 from wizard.model.values.text import Text
 from wizard.model.values.units import MONTHS_PER_YEAR
 from wizard.tender.importer.schedule_columns import has_label
-from wizard.tender.schedule.blocks import OWN_ITEM, BidBlock
 from wizard.tender.schedule.form import Position, PriceCell
 
-MONTHS_PER_UNIT: Final[Mapping[str, int]] = {"month": 1, "year": MONTHS_PER_YEAR}
 _STATED_TERM: Final = re.compile(
     r"\b(\d{1,3})[ -]?(?:(?P<years>years?|jahren?|jahre)|months?|monaten?|monate)\b", re.IGNORECASE
 )

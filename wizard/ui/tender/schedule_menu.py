@@ -8,13 +8,13 @@ from functools import partial
 from PySide6.QtWidgets import QMenu, QWidget
 
 from wizard.documents.formatting import truncate_line
+from wizard.flow.offer.bid_blocks import BidBlock
 from wizard.model.inputs.project import Project
 from wizard.model.values.faults import InputFault
 from wizard.model.values.text import Text
 from wizard.tender.schedule import choices
-from wizard.tender.schedule.blocks import BidBlock
 from wizard.tender.schedule.checks import describe_unit_of
-from wizard.tender.schedule.pricing import PricedPosition, PricedSchedule, unit_price_of
+from wizard.tender.schedule.pricing import PricedPosition, PricedSchedule
 from wizard.ui.state.session import Session
 from wizard.ui.tender.action_row import Action
 from wizard.ui.tender.schedule_table import format_money
@@ -79,7 +79,7 @@ class ScheduleEditor:
         if row.position.is_option:
             for block in self._schedule.blocks:
                 if not block.is_option:
-                    price = format_money(unit_price_of(block, row.position, self._schedule.offer.years))
+                    price = format_money(block.unit_price(row.position.unit, self._schedule.offer.years))
                     offer = partial(self.apply, choices.offer_unit_of, row, block)
                     _add_entry(menu, localise(describe_unit_of(block)), price, offer, is_ticked=block is row.unit_of)
         menu.addSeparator()

@@ -8,10 +8,10 @@ from PySide6.QtCore import QPoint, Qt, Signal
 from PySide6.QtWidgets import QHBoxLayout, QMenu, QVBoxLayout, QWidget
 
 from wizard.flow.guided.steps import StepId
+from wizard.flow.offer.bid_blocks import OWN_ITEM, BidBlock
 from wizard.model.values.faults import InputFault
 from wizard.model.values.text import Text
 from wizard.tender.schedule import choices
-from wizard.tender.schedule.blocks import OWN_ITEM, BidBlock
 from wizard.tender.schedule.checks import describe_currency, describe_empty_schedule, describe_unassigned, refusal_tasks
 from wizard.tender.schedule.pricing import PricedPosition, PricedSchedule
 from wizard.ui.state.session import Session

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
+from decimal import Decimal
 from fractions import Fraction
 from typing import Final, Literal
 
@@ -14,8 +15,11 @@ from wizard.model.parts.catalogue import Cable, HostedBackup, Part, Subscription
 from wizard.model.results.bill import ServerRole, ServerType
 from wizard.model.results.line_keys import base_key
 from wizard.model.sales.offer import Offer, OfferLine
+from wizard.model.values.money import to_cents
 from wizard.model.values.text import Text
+from wizard.model.values.units import MONTHS_PER_YEAR
 
+MONTHS_PER_UNIT: Final[Mapping[str, int]] = {"month": 1, "year": MONTHS_PER_YEAR}
 OWN_ITEM: Final = "item"
 """The kind of the block for an item that the bidder has added, or has made an option."""
 _SERVER_KINDS: Final[Mapping[ServerRole, str]] = {
@@ -74,6 +78,19 @@ class BidBlock:
     def undiscounted(self, per: _Per, *, with_spares: bool = True) -> Fraction:
         """Return the one-off or yearly amount before the discounts on sums."""
         return _net(line for line in self.lines if line.per == per and (with_spares or not line.is_spare))
+
+    def unit_price(self, unit: str, years: int) -> Decimal:
+        """Return the price of one unit before the discounts on sums, which apply to the optional item in its turn.
+
+        ``unit`` is that of the buyer's position, such as ``piece``, ``year`` or ``node-month``.
+        """
+        once = self.undiscounted("once", with_spares=False)
+        yearly = self.undiscounted("year")
+        period = unit.removeprefix("node-")
+        if yearly and period in MONTHS_PER_UNIT:
+            units = 1 if period == unit else self.other_count or self.count or 1
+            return to_cents(yearly * MONTHS_PER_UNIT[period] / MONTHS_PER_YEAR / units)
+        return to_cents((once + years * yearly) / (self.count or 1))
 
     @property
     def lacks_price(self) -> bool:
