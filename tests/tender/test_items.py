@@ -20,7 +20,7 @@ from wizard.tender.fit_design import DesignFitter, apply_fix
 from wizard.tender.importer.read import read_requirements
 from wizard.tender.items import bid_facts
 from wizard.tender.row_states import row_state
-from wizard.tender.tasks import answer_tasks, growth_tasks, price_tasks
+from wizard.tender.tasks import amount_tasks, answer_tasks, backup_tasks, growth_tasks, price_tasks
 
 pytestmark = pytest.mark.slow
 
@@ -104,6 +104,37 @@ def test_a_yes_to_growth_is_named_until_growth_is_planned(tmp_path, project):
     for percent, count in ((None, 1), (7, 0)):
         answered = with_yes(with_answer(project, "workload.growth_percent_per_year", percent), rows)
         assert len(list(growth_tasks(answers_of(rows, answered), offer_of(answered)))) == count
+
+
+@pytest.mark.parametrize(
+    ("text", "count"),
+    [
+        ("Warranty: 3 years for switches and 5 years for servers", 1),
+        ("Warranty: 2 years for switches and 3 years for servers", 0),
+        ("After a node failure the ERP system must restart within at most 1 minute according to annex 3", 1),
+        ("After a node failure the ERP system must restart within at most 10 minutes according to annex 3", 0),
+        ("The solution must be easy to use", 0),
+    ],
+)
+def test_a_yes_is_named_if_the_bid_may_miss_a_further_amount(tmp_path, project, text, count):
+    rows = listed(tmp_path, text)
+    project = with_answer(project, "offer.warranty", "3 years on site")
+    assert not list(amount_tasks(answers_of(rows, project)))
+    assert len(list(amount_tasks(answers_of(rows, with_yes(project, rows))))) == count
+
+
+def test_a_retention_is_named_only_in_a_bid_without_vms(tmp_path, project):
+    rows = listed(tmp_path, "Backups must be kept for 7 days")
+    without_vms = with_answers(EMPTY, {"preferences.nodes_per_site": 3, "backup.min_capacity": "20 TB"})
+    for bid, count in ((project, 0), (without_vms, 1)):
+        assert len(list(backup_tasks(answers_of(rows, with_yes(bid, rows)), offer_of(bid)))) == count
+
+
+def test_a_restore_time_is_named_only_with_a_raidz_pool(tmp_path, project):
+    rows = listed(tmp_path, "A full restore must take at most 10 days")
+    large = with_answer(project, "workload.groups.0.disk", "10 TiB")
+    for bid, count in ((project, 0), (large, 1)):
+        assert len(list(backup_tasks(answers_of(rows, with_yes(bid, rows)), offer_of(bid)))) == count
 
 
 def test_an_optional_item_is_not_in_the_bid(tmp_path, project):

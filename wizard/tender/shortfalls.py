@@ -3,14 +3,16 @@
 from __future__ import annotations
 
 import re
+from collections import defaultdict
 from collections.abc import Iterator, Sequence
+from fractions import Fraction
 from typing import Final
 
 from wizard.model.inputs.tender import Amount, Proof
 from wizard.model.values.units import SECONDS_PER_DAY
 from wizard.tender.parsing.conditions import RequirementCondition
 from wizard.tender.parsing.number_words import NUMBER_WORDS
-from wizard.tender.parsing.parser import stated_minimums
+from wizard.tender.parsing.parser import stated_limits, stated_minimums
 
 _COUNT: Final = re.compile(
     r"(?P<limit>(?:at most|not? more than|up to|max\S*(?: of)?|höchstens|nicht mehr als|bis zu|[<≤]=?) ?)?"
@@ -19,6 +21,8 @@ _COUNT: Final = re.compile(
     r"(?:(?P<cores>cores|kernen?)|nodes|hosts|knoten)\b"
 )
 """As in “32 physical cores” or “höchstens vier Knoten”."""
+_UNITS_OF_MINIMUMS: Final = ("bytes", "gigahertz", "months")
+"""The units in which more is better. A time or a power without a comparison is usually meant as a limit."""
 
 
 def smaller_figures(text: str, figures: Sequence[Proof]) -> dict[Proof, Amount]:
@@ -31,6 +35,27 @@ def smaller_figures(text: str, figures: Sequence[Proof]) -> dict[Proof, Amount]:
     for proof, amount in amounts_after_failure(text, figures).items():
         short |= _all_below([proof], [amount])
     return short
+
+
+def doubtful_figures(text: str, figures: Sequence[Proof]) -> list[Proof]:
+    """Return the figures of a unit if all are below the row's largest such amount, or above its smallest limit.
+
+    That amount may belong to another subject or to an option, so only the bidder can tell whether it is missed.
+    """
+    numbers = defaultdict[str, dict[Proof, int | Fraction]](dict)
+    for proof in figures:
+        # A bare number in a row can count anything.
+        if proof.amount is not None and proof.amount.unit != "count":
+            numbers[proof.amount.unit][proof] = proof.amount.number
+    doubtful: list[Proof] = []
+    for unit, offered in numbers.items():
+        minimums = [amount.number for amount, _ in stated_minimums(text) if amount.unit == unit]
+        limits = [amount.number for amount in stated_limits(text) if amount.unit == unit]
+        is_too_small = unit in _UNITS_OF_MINIMUMS and max(offered.values()) < max(minimums, default=0)
+        is_too_large = bool(limits) and min(offered.values()) > min(limits)
+        if is_too_small or is_too_large:
+            doubtful += offered
+    return doubtful
 
 
 def figures_after_failure(text: str, subjects: Sequence[str], proofs: Sequence[Proof]) -> tuple[Proof, ...]:

@@ -18,10 +18,12 @@ from wizard.flow.offer.send_checks import describe_binding_examples
 from wizard.flow.offer.services import offer_rules
 from wizard.model.inputs.tender import MET_STATUSES, Answer, Requirement
 from wizard.model.labels.names import join_texts, name_requirements
+from wizard.model.results.backup import RAIDZ_RESTORE
 from wizard.model.sales.offer import Offer
 from wizard.model.values.judgement import Level
 from wizard.model.values.text import Language, Text
 from wizard.tender.items import bid_facts, describe_item_question, is_absent
+from wizard.tender.shortfalls import doubtful_figures
 
 _GROWTH = re.compile("growth|wachstum|zuwachs", re.IGNORECASE)
 TaskPlace = Literal["support", "backup", "design", "prices"]
@@ -95,6 +97,41 @@ def answer_tasks(answers: Sequence[Answer]) -> Iterator[BidTask]:
     for title, rows in without_yes.items():
         text = Text("{rows:title}. A scored row does not exclude the bid.")
         yield BidTask("compare", text.filled(rows=name_requirements([row.name for row in rows])), title, row=rows[0])
+
+
+def amount_tasks(answers: Sequence[Answer]) -> Iterator[BidTask]:
+    """Yield each yes to a row with a further amount or an upper limit that the bid's figures may miss."""
+    for answer in answers:
+        is_own_yes = answer.own and answer.status in MET_STATUSES and answer.link is None
+        if not is_own_yes or answer.is_missed or answer.falls_short:  # Those block the bid, or are explained.
+            continue
+        row = answer.requirement
+        if doubtful := doubtful_figures(row.full_text, answer.hinted):
+            figures = (Text("{label}: {text}", label=proof.label, text=proof.value) for proof in doubtful)
+            text = Text("Requirement {name} states an amount that the bid may not meet. The bid has “{figure}”.")
+            text = text.filled(name=row.name, figure=join_texts(figures, "; "))
+            yield BidTask("compare", text, Text("You answered yes"), row=row)
+
+
+def backup_tasks(answers: Sequence[Answer], offer: Offer) -> Iterator[BidTask]:
+    """Yield each yes to a retention that was not sized, or to a restore time that rests on the rate of mirrors."""
+    backup = offer.design.backup
+    if backup is None:
+        return
+    for answer in answers:
+        if answer.status not in MET_STATUSES:
+            continue
+        row = answer.requirement
+        subjects = {proof.subject for proof in (*answer.proofs, *answer.hinted)}
+        if subjects & {"kept", "oldest"} and not offer.assessment.demand.guests:
+            text = Text(
+                "Requirement {name} asks for a retention, but the bid has no VMs to size it for. Check that the "
+                "backup capacity is enough for the buyer’s data."
+            )
+            yield BidTask("compare", text.filled(name=row.name), Text("Backup"), row=row)
+        if subjects & {"restore one", "restore all"} and backup.has_raidz_hard_disks:
+            text = Text("Requirement {name} asks for a restore time. {caveat}", name=row.name, caveat=RAIDZ_RESTORE)
+            yield BidTask("compare", text, Text("Backup"), row=row)
 
 
 def growth_tasks(answers: Sequence[Answer], offer: Offer) -> Iterator[BidTask]:

@@ -1,5 +1,7 @@
 """Each off-site copy is stated and checked with the link that carries it."""
 
+from dataclasses import replace
+
 import pytest
 
 from tests.support.deals import deal_of
@@ -73,3 +75,18 @@ def test_a_single_standby_server_is_not_said_to_run_all_vms():
     text = offer_text(hourly_standby(offsite="hosted"))
     assert "One server runs the VMs that this site takes over." in text
     assert "runs all VMs" not in text
+
+
+@pytest.mark.parametrize(("gbps", "is_named"), [(0.017, True), (1, False)])
+def test_the_offer_names_a_link_that_cannot_carry_the_headroom(gbps, is_named):
+    offer = replace(offer_for(hourly_standby(gbps, offsite="hosted")), spare_growth_percent=50)
+    text = " ".join(document_texts(offer_document(offer, ENGLISH)))
+    assert ("With 50 % more VMs and data, the link would need about 24 Mbit/s." in text) == is_named
+
+
+@pytest.mark.parametrize(("disk", "is_raidz"), [("100 GiB", False), ("10 TiB", True)])
+def test_a_recovery_time_from_a_raidz_pool_is_qualified(disk, is_raidz):
+    project = sites.standby(availability={"site_rpo_minutes": 2880}, groups=[sites.servers(8, disk=disk)], gbps=10)
+    design = offer_for(project).design
+    assert (design.standby.method, design.backup.has_raidz_hard_disks) == ("backup-sync", is_raidz)
+    assert ("RAIDZ pool may be slower" in offer_text(project)) == is_raidz

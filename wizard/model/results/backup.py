@@ -8,6 +8,11 @@ from typing import Literal
 from wizard.model.values.text import Text
 from wizard.model.values.units import Exact
 
+RAIDZ_RESTORE = Text(
+    "The restore time is estimated from the speed of mirrored disks. The backup server’s RAIDZ pool may be slower, "
+    "so test a full restore."
+)
+
 
 @dataclass(frozen=True, slots=True)
 class BackupRange:
@@ -180,6 +185,11 @@ class BackupDesign:
     def has_vms(self) -> bool:
         """Whether any VM data is backed up. Otherwise, no duration or bandwidth is known."""
         return bool(self.restore_all_minutes)
+
+    @property
+    def has_raidz_hard_disks(self) -> bool:
+        """Whether the first location stores on hard disks with parity. Only hard disks have a metadata mirror."""
+        return "raidz" in self.layout and self.special_needed_bytes is not None
 
     @property
     def central(self) -> bool:

@@ -121,12 +121,22 @@ def parse_sentence(text: str) -> ParsedSentence:
 
 def stated_minimums(text: str, *, is_memory: bool = False) -> Iterator[tuple[Amount, set[str]]]:
     """Yield each amount that is no upper limit, with its clause's kinds, even if the sentence is not understood."""
-    clauses, _, _ = _split_clauses(" ".join(normalize("NFC", text[:_MAX_SENTENCE_LENGTH]).casefold().split()))
-    for clause in clauses:
+    for clause in _clauses_of(text):
         for comparison, amount in clause.amounts:
             if comparison not in UPPER_LIMITS:
                 factor = clause.binary_factor if is_memory and amount.unit == "bytes" else 1
                 yield Amount(amount.unit, amount.number * factor), clause.kinds
+
+
+def stated_limits(text: str) -> Iterator[Amount]:
+    """Yield each upper limit, even if the sentence is not understood."""
+    for clause in _clauses_of(text):
+        yield from (amount for comparison, amount in clause.amounts if comparison in UPPER_LIMITS)
+
+
+def _clauses_of(text: str) -> list[Clause]:
+    clauses, _, _ = _split_clauses(" ".join(normalize("NFC", text[:_MAX_SENTENCE_LENGTH]).casefold().split()))
+    return clauses
 
 
 @lru_cache(maxsize=4096)
