@@ -2,6 +2,7 @@
 
 import pytest
 
+from tests.support.importers.books import write_workbook
 from tests.support.prices.partner_files import read_quote
 from tests.support.prices.price_lists import read_price_list
 from wizard.model.values.text import ENGLISH
@@ -69,3 +70,19 @@ def test_a_row_without_a_price_is_no_row_of_headings(tmp_path):
     text = "SKU;Name;Unit;Price\nEX-1;Server;Stück;2000\nCABLE;Kabel;Stück;Preis auf Anfrage\nEX-2;Memory;Stück;400\n"
     rows = read_price_list(write(tmp_path, text)).rows
     assert [(row.part, row.purchase_net) for row in rows] == [("EX-1", 2000), ("CABLE", None), ("EX-2", 400)]
+
+
+@pytest.mark.parametrize(
+    ("line", "is_noted"),
+    [
+        ("All prices in USD", True),
+        ("Prices incl. VAT", True),
+        ("Valid until 2027-01-20", True),
+        ("Call us on weekdays", False),
+    ],
+)
+def test_terms_on_a_sheet_of_their_own_are_named(tmp_path, line, is_noted):
+    prices = [("Part number", "Description", "Purchase price"), ("EX-1", "Rack server", 2000)]
+    path = write_workbook(tmp_path / "list.xlsx", {"Prices": prices, "Terms": [(line,)]})
+    notes = [note.render(ENGLISH) for note in read_price_list(path).notes]
+    assert any(f"The sheet “Terms” is not read, but has the text “{line}”" in note for note in notes) == is_noted

@@ -47,7 +47,11 @@ def test_figures_in_the_middle_of_evenly_spaced_lines(tmp_path):
 def test_the_total_covers_a_second_table_that_is_not_read(tmp_path):
     services = [("", "Leistung", "Anzahl", "Preis", "Betrag"), ("", "Aufbau", "1", "900,00", "900,00")]
     page = (*PAGE[:-2], *services, sum_row("Gesamt netto", "60.900,00"))
-    assert read_quote(write_pdf(tmp_path / "quote.pdf", [page]))[0].quote_net == 60_900
+    quote = read_quote(write_pdf(tmp_path / "quote.pdf", [page]))[0]
+    assert quote.quote_net == 60_900
+    assert any("not the one with these headings: Leistung, Anzahl" in str(note) for note in quote.notes)
+    (single,) = read_quote(write_pdf(tmp_path / "single.pdf", [PAGE]))
+    assert not any("longest table" in str(note) for note in single.notes)
 
 
 @pytest.mark.parametrize(

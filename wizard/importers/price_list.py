@@ -32,7 +32,7 @@ from wizard.importers.columns.rows import is_total_row, repeats_header
 from wizard.importers.files import tables
 from wizard.importers.files.pdf_text import is_pdf
 from wizard.importers.files.tables import Cell, RawTable
-from wizard.importers.price_terms import note_on_own_currencies, read_terms
+from wizard.importers.price_terms import in_text, note_on_own_currencies, read_terms, states_terms
 from wizard.importers.quotes.further_tables import join_further_tables, locate_first_header
 from wizard.model.imported.column_meanings import cell_as_text
 from wizard.model.imported.price_list import PriceList, PriceRow, PriceTable
@@ -303,7 +303,25 @@ def _read_sheets(path: Path) -> list[RawTable]:
     located = [_from_header(sheet) for sheet in sheets]
     if not (filled := [sheet for sheet in located if sheet.rows]):
         raise FileFault(path.name, [Text("contains no rows")])
-    return filled
+    notes = {sheet.name: _note_on_unread_terms(sheet) for sheet in located}
+    noted = []
+    for sheet in filled:
+        of_others = (note for name, note in notes.items() if note is not None and name != sheet.name)
+        noted.append(replace(sheet, notes=(*sheet.notes, *of_others)))
+    return noted
+
+
+def _note_on_unread_terms(sheet: RawTable) -> Text | None:
+    """Return a note if a sheet without prices states their terms, which are read only beside the prices."""
+    if sheet.is_hidden or count_price_fields(sheet.header) > 1 or is_item_header(sheet.header):
+        return None
+    rows = (*sheet.surroundings, sheet.header, *(cells for _, cells in sheet.rows[:_MAX_NOTE_ROWS]))
+    lines = (" ".join(map(str, cells)).strip() for cells in rows)
+    line = next(filter(states_terms, lines), None)
+    if line is None:
+        return None
+    text = Text("The sheet “{sheet}” is not read, but has {place}. Check the currency, the tax and the last day.")
+    return text.filled(sheet=sheet.name, place=in_text(line))
 
 
 def _from_header(sheet: RawTable) -> RawTable:

@@ -70,6 +70,13 @@ def read_terms(table: PriceTable, mapping: PriceMapping, notes: Iterable[str], o
     )
 
 
+def states_terms(line: str) -> bool:
+    """Return whether a line of text states a currency or a last day for prices, or that they include tax."""
+    line = line[:_MAX_LINE_LENGTH]
+    validity = _first_form((*_LAST_DAY_FORMS, *_PERIOD_FORMS), line)
+    return bool(validity or _marks_in_sentence(line) or suggests_gross_prices(line))
+
+
 def in_heading(heading: str) -> Text:
     """Name a heading as the place of a statement."""
     return Text("the heading “{heading}”", heading=_excerpt(heading))

@@ -136,6 +136,7 @@ def test_live_optics_disks_and_hosts_are_read_from_separate_sheets(tmp_path: Pat
     sheets: Any = {"Details": [["Project", "x"]], "ESX Hosts": hosts, "VMs": guests, "VM Disks": disks}
     inventory = import_files([books.write_workbook(tmp_path / "a.xlsx", sheets)])
     assert summarise_inventory(inventory) == ("Live Optics", 1, 0, 2, 4, 30, 2)
+    assert any("compare the totals with Live Optics" in entry.text for entry in inventory.audit)
     assert inventory.excluded.template == 1
     host_totals = inventory.hosts
     assert (host_totals.count, host_totals.sockets, host_totals.cores, host_totals.memory_bytes) == (

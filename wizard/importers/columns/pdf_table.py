@@ -78,7 +78,10 @@ def read_pdf_table(path: Path) -> RawTable:
             outside.append(line[end:])
         lines += _split_cells(section.headings, list(filter(None, inside)))
     rows = tuple(enumerate(join_lines(lines, header), start=2))
-    return RawTable(path.stem, header, rows, surroundings=tuple(_texts(line) for line in outside if line))
+    unread = [other for other, count in figures.items() if count and other != header]
+    note = Text("Only the longest table of the PDF is read, and not the one with these headings: {headings}.")
+    notes = tuple(note.filled(headings=", ".join(other)[:200]) for other in unread)
+    return RawTable(path.stem, header, rows, notes, surroundings=tuple(_texts(line) for line in outside if line))
 
 
 def _texts(line: _Line) -> tuple[str, ...]:

@@ -13,6 +13,7 @@ _LOAD_COLUMNS = {"name": ("VM Name",), "identity": ("MOB ID",), "cpu_use": _CPU_
 FORMAT = build_tool_format(
     ToolProfile(
         name="Live Optics",
+        is_reconstructed=True,
         signature=("VM Name", "Virtual CPU"),
         columns={
             "name": ("VM Name",),

@@ -10,6 +10,7 @@ _KEY_COLUMNS = {"name": ("VM Name",), "identity": ("MOID",)}
 FORMAT = build_tool_format(
     ToolProfile(
         name="Nutanix Collector",
+        is_reconstructed=True,
         signature=("VM Name", "Power State", "MOID"),
         columns=_KEY_COLUMNS
         | {

@@ -75,6 +75,8 @@ class ToolProfile:
     """The hypervisor, if the tool reads only one."""
     is_snapshot: bool = False
     """Whether the load is a point-in-time value, not a measurement over days."""
+    is_reconstructed: bool = False
+    """Whether the layout was rebuilt from public parsers, and has not been checked against a real export."""
     postprocess: Callable[[MachineTable, ImportAudit], None] = _no_postprocessing
     """Applies tool-specific adjustments to the rows."""
 
@@ -209,6 +211,9 @@ def read_export(tool: ToolProfile, source: ImportSource) -> InventoryPart:
     file = SourceFile(name=source.name, format=tool.name, hypervisor=tool.hypervisor)
     measurement = SNAPSHOT if tool.is_snapshot else find_measurement(source.tables.values())
     audit = ImportAudit(source.name)
+    if tool.is_reconstructed:
+        text = Text("this format has not been checked against a real export, so compare the totals with {tool}")
+        audit.add("info", "", text.filled(tool=tool.name))
     details = [read_vm_details(columns, measurement, audit) for columns in sheets.vm_details]
     origin = ListOrigin(file, measurement, partial(_adjust_rows, tool, details), own)
     part = read_lists(source, [*lists, *find_lists(added, source)], origin)
