@@ -59,12 +59,12 @@ def _draw_bar(
     shapes: list[Shape] = [Rect(0, top, width, _BAR_HEIGHT, "surface", None, 3)]
     x = 0.0
     mark_x = width * storage.needed_bytes / total
-    for role, size, name, ink in segments:
-        length = width * size / total
-        shapes.append(Rect(x, top, length, _BAR_HEIGHT, role, None, 0))
-        label = f"{name} {formatter.size(size)}"
+    for segment in segments:
+        length = width * segment.size / total
+        shapes.append(Rect(x, top, length, _BAR_HEIGHT, segment.fill, None, 0))
+        label = f"{segment.name} {formatter.size(segment.size)}"
         if measure(label, _FONT_SIZE, "semibold") <= (mark_x - x if x < mark_x < x + length else length) - 10:
-            shapes.append(Label(x + 6, top + _BAR_HEIGHT / 2 + 2.5, label, _FONT_SIZE, ink, "semibold"))
+            shapes.append(Label(x + 6, top + _BAR_HEIGHT / 2 + 2.5, label, _FONT_SIZE, segment.text_colour, "semibold"))
         x += length
     if storage.needed_bytes:
         shapes += _draw_demand_mark(storage.needed_bytes, mark_x, top, width, formatter, measure)
@@ -91,15 +91,16 @@ class CapacitySegment(NamedTuple):
     fill: ColourRole
     size: int
     name: str
+    text_colour: ColourRole
 
 
 def capacity_segments(storage: Storage, formatter: Formatter) -> list[CapacitySegment]:
     """Return the segments of the bar; their sizes add up to the raw capacity."""
     redundancy, reserve, usable = capacity_steps(storage.raw_bytes, storage.nominal_bytes, storage.usable_bytes)
     parts = [
-        CapacitySegment("accent", usable.size, formatter.render(usable.name)),
-        CapacitySegment("reserve", reserve.size, formatter.render(reserve.name)),
-        CapacitySegment("copies", redundancy.size, formatter.render(redundancy.name)),
+        CapacitySegment("accent", usable.size, formatter.render(usable.name), "paper"),
+        CapacitySegment("reserve", reserve.size, formatter.render(reserve.name), "ink"),
+        CapacitySegment("copies", redundancy.size, formatter.render(redundancy.name), "ink"),
     ]
     return [part for part in parts if part.size > 0] if storage.raw_bytes else parts[:1]
 

@@ -336,7 +336,7 @@ def _price(source: DocumentSource) -> Iterator[Topic]:
         taxes and f"{taxes}.",
         *budget_notes(source),
         render(status),
-        examples and render(examples),
+        "" if examples is None else render(examples),
         *unconfirmed_price_notes(source),
         *licence_notes(source, with_amount=False),
     )
