@@ -37,7 +37,7 @@ SERVICE = TenderService(SIZER.size)
 
 def answered_with_yes(tmp_path, text, **answers):
     rows = [["Ref", "Requirement", "Priority", "Compliant (Yes/No)", "Supplier response"], ["1", text, "Desirable"]]
-    sheets = {"Lot 1": rows, "Price schedule": [["Item", "Unit price"], ["Cluster node", ""]]}
+    sheets = {"Lot 1": rows, "Contacts": [["Role", "Name"], ["Account manager", ""]]}
     listed = SERVICE.open_list(write_workbook(tmp_path / "buyer.xlsx", sheets)).requirement_list
     project = deal_of(30, **{"offer__warranty": "3 years", **answers}).project
     draft = SERVICE.draft_answers(project, listed, DAY)
@@ -75,7 +75,7 @@ def test_a_figure_that_only_shares_a_word_is_not_attached(tmp_path):
     assert (answer.status, answer.comment, answer.is_contradicted) == ("fulfilled", None, False)
     columns, sheets = map(str, describe_unread_parts(listed))
     assert "Supplier response" in columns
-    assert "Price schedule" in sheets
+    assert "Contacts" in sheets
 
 
 def test_the_price_sheet_is_one_sheet_whose_formulas_need_no_other():
