@@ -9,7 +9,9 @@ from wizard.flow.guided.glossary import terms_in_templates
 from wizard.flow.guided.guide_query import query_subjects
 from wizard.flow.guided.guide_search import GuideSection, search_sections, split_sections
 
-PAGES = "availability bill business-case design equipment existing licences offer sending sites sizing start topologies"
+PAGES = (
+    "availability bill business-case design equipment existing licences offer questions sending sites sizing topologies"
+)
 
 
 @cache
@@ -39,6 +41,10 @@ def manual(code):
         ("en", "how to add a discount", "Give a discount"),
         ("en", "Windows license", "Microsoft licences"),
         ("en", "VAT", "How do I change the tax or the currency?"),
+        ("en", "add node", "How do I add or remove a node?"),
+        ("en", "how many nodes do I need", "How many nodes do I need?"),
+        ("de", "Angebot erstellen", "Angebot"),
+        ("de", "Speicherplatz", "Von der Roh- zur Nutzkapazität"),
         ("de", "Lizenz", "Microsoft licences"),
         ("de", "MwSt", "Wie ändere ich die Steuer oder die Währung?"),
     ],
@@ -53,6 +59,8 @@ def test_the_right_section_is_among_the_first_three(code, query, heading):
         ("UPS", "Two UPSs", "The backups"),
         ("ha", "With HA", "It has"),
         ("nic", "A network card", "Technical"),
+        ("replica", "Three replicas", "ZFS replication"),
+        ("Aufbewahrungsfrist", "Die Aufbewahrung", "Die Frist"),
         ("core", "All cores", "Corosync"),
         ("offsite", "An off-site server", "On site"),
         ("Angebot", "Das Richtpreisangebot", "Das Gebot"),

@@ -138,8 +138,8 @@ def test_the_guide_is_searched_by_keyboard(open_window: OpenWindow) -> None:
     person.press("Ctrl+F")
     person.write("quorum")
     results = [guide.page_list.item(row).text() for row in range(guide.page_list.count())]
-    assert results[0] == "Quorum\nTopologies"
-    assert results.index("Glossary") < results.index("QuorumHosts\nProject file")
+    assert results[0] == "Quorum\n(Topologies)"
+    assert results.index("Glossary") < results.index("QuorumHosts\n(Project file)")
     for _ in range(results.index("Glossary") + 1):
         person.press("Down")
     assert guide.browser.textCursor().selectedText().casefold() == "quorum"
@@ -166,7 +166,7 @@ def test_guide_search_uses_the_ui_language(open_window: OpenWindow) -> None:
     guide = person.window.guide
     assert guide is not None
     guide.search_field.setText("fünftel rohkapazität")
-    assert guide.page_list.item(0).text() == "Warum ist nur ein Fünftel der Rohkapazität nutzbar?\nHäufige Fragen"
+    assert guide.page_list.item(0).text() == "Warum ist nur ein Fünftel der Rohkapazität nutzbar?\n(Häufige Fragen)"
     guide.close()
 
 

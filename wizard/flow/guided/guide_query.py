@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
-from functools import cache
-from typing import Final
+from functools import cache, lru_cache
+from typing import Final, NamedTuple
 
 from wizard.flow.guided.glossary import load_glossary
 
@@ -25,42 +25,58 @@ _GAP: Final = r"[\s+-]+"
 _MAX_WORDS: Final = 12
 _MAX_NAME_WORDS: Final = 4
 _SYNONYM_STRENGTH: Final = 0.85
+_COMPOUND_STRENGTH: Final = 0.1
 _FILLER: Final = (
-    "a an and are as at be by can do does for from get how i if in is it me my of on or should the this to we what "
-    "when where which why with you your "
-    "am auf das dem den der die ein eine einem einen einer es für ich im ist kann mein meine meinen mit oder sie "
-    "sind und von warum was welche wenn wie wird wo zu zum"
+    "a an and are as at be by can create do does for from generate get how i if in is it make me my need of on or "
+    "should the there this to want we what when where which why with you your "
+    "am auf brauche das dem den der die ein eine einem einen einer erstellen es für gibt ich im ist kann machen mein "
+    "meine meinen mit oder sie sind und von warum was welche wenn wie wird wo zu zum"
 )
 _FILLER_WORDS: Final = frozenset(_FILLER.split())
 
 
+class _Spelling(NamedTuple):
+    """The typed words or one of their synonyms."""
+
+    pattern: re.Pattern[str]
+    clue: str
+    """Letters that every match has. Looking for them first is many times faster than the pattern."""
+    strength: float
+
+
 @dataclass(frozen=True, slots=True)
 class Subject:
-    """A word of a query, or several that form a term."""
+    """A word of a query, or several that form a term. The typed spelling comes first."""
 
-    words: re.Pattern[str]
-    synonyms: re.Pattern[str] | None = None
+    spellings: tuple[_Spelling, ...]
+
+    def _possible_in(self, text: str) -> list[_Spelling]:
+        letters = _letters_of(text)
+        return [spelling for spelling in self.spellings if spelling.clue in letters]
 
     def strength_in(self, text: str) -> float:
         """Return 1 if a text has the typed words, somewhat less for a synonym, and otherwise 0."""
-        if self.words.search(text):
-            return 1
-        return _SYNONYM_STRENGTH if self.synonyms is not None and self.synonyms.search(text) else 0
+        return next((spelling.strength for spelling in self._possible_in(text) if spelling.pattern.search(text)), 0)
 
     def mentions_in(self, text: str) -> float:
         """Return the number of mentions, in which a synonym counts somewhat less."""
-        synonyms = 0 if self.synonyms is None else len(self.synonyms.findall(text))
-        return len(self.words.findall(text)) + _SYNONYM_STRENGTH * synonyms
+        return sum(spelling.strength * len(spelling.pattern.findall(text)) for spelling in self._possible_in(text))
 
     def first_mention(self, text: str) -> str:
-        """Return the words with which a text first mentions the subject; empty if it does not."""
-        match = self.words.search(text) or (self.synonyms and self.synonyms.search(text))
-        return match[0] if match else ""
+        """Return the words with which a text mentions the subject; empty if it does not."""
+        matches = (spelling.pattern.search(text) for spelling in self._possible_in(text))
+        return next((match[0] for match in matches if match), "")
 
     def removed_from(self, text: str) -> str:
         """Return a text without the mentions."""
-        rest = self.words.sub("", text)
-        return rest if self.synonyms is None else self.synonyms.sub("", rest)
+        for spelling in self._possible_in(text):
+            text = spelling.pattern.sub("", text)
+        return text
+
+
+@lru_cache(maxsize=4096)
+def _letters_of(text: str) -> str:
+    return text.lower().replace("-", "")
 
 
 def significant_words(text: str) -> list[str]:
@@ -79,11 +95,26 @@ def query_subjects(query: str) -> list[Subject]:
         del words[:length]
         if length == 1 and typed[0] in _FILLER_WORDS:
             continue
-        names = (_WORD.findall(name.lower()) for name in _names_by_key().get(_key(typed), ()))
-        synonyms = "|".join(_GAP.join(map(_word_pattern, name)) for name in names if name != typed)
-        own = _GAP.join(map(_typed_pattern, typed))
-        subjects.append(Subject(re.compile(own), re.compile(synonyms) if synonyms else None))
+        subjects.append(Subject((_spelling(typed, _typed_pattern, 1), *_synonyms(typed))))
     return subjects
+
+
+def _synonyms(typed: Sequence[str]) -> list[_Spelling]:
+    """Return the other names of a term. A compound such as “Aufbewahrungsfrist” gets those of its first part."""
+    key = _key(typed)
+    starts = (key, *(key[:length] for length in range(len(key) - _MIN_PREFIX + 1, _MIN_COMPOUND_PART - 1, -1)))
+    known = next((start for start in starts if start in _names_by_key()), None)
+    if known is None:
+        return []
+    strength = _SYNONYM_STRENGTH if known == key else _COMPOUND_STRENGTH
+    names = dict.fromkeys(tuple(_WORD.findall(name.lower())) for name in _names_by_key()[known])
+    others = (name for name in names if list(map(_stem, name)) != list(map(_stem, typed)))
+    return [_spelling(name, _word_pattern, strength) for name in others]
+
+
+def _spelling(words: Sequence[str], word_pattern: Callable[[str], str], strength: float) -> _Spelling:
+    clue = max((_DERIVATION.sub("", _stem(word)) for word in words), key=len)
+    return _Spelling(re.compile(_GAP.join(map(word_pattern, words))), clue, strength)
 
 
 def _stem(word: str) -> str:
@@ -127,4 +158,5 @@ def _typed_pattern(word: str) -> str:
         return _word_pattern(word)
     start = "" if len(stem) >= _MIN_COMPOUND_PART else r"\b"
     letters = "-?".join(stem)  # “offsite” finds “off-site”.
-    return rf"(?i:{start}{letters}\w*)"
+    derived = "" if _DERIVATION.search(_stem(word)) else "(?!tion)"  # “replica” does not mean “replication”.
+    return rf"(?i:{start}{letters}{derived}\w*)"

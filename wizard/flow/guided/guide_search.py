@@ -12,6 +12,7 @@ from typing import Final
 from wizard.flow.guided.guide_query import Subject, query_subjects, significant_words
 
 _HEADING: Final = re.compile(r"^#+ +(.+)$", re.MULTILINE)
+_BOLD: Final = re.compile(r"\*\*(.+?)\*\*")
 _IMAGE: Final = re.compile(r"!\[.*?\]\(.*?\)")
 _MARKUP: Final = re.compile(r"[*`|]|\]\(.*?\)|\[")
 """Emphasis, code marks, table bars and all of a link but its text: “**[Sites](sites.md)**” leaves “Sites”."""
@@ -20,6 +21,9 @@ _NON_ANCHOR_CHARS: Final = re.compile(r"[^\w\s-]")
 _HEADING_WEIGHT: Final = 2.5
 _BODY_WEIGHT: Final = 2.5
 _PARTIAL_WEIGHT: Final = 0.7
+_SPECIAL_CASE_WEIGHT: Final = 0.8
+"""A heading that is a question usually treats a special case, and a single word asks for the general one."""
+_WORDS_OF_A_QUESTION: Final = 2
 _USUAL_LENGTH: Final = 600
 _ENOUGH_RESULTS: Final = 3
 
@@ -31,6 +35,8 @@ class GuideSection:
     page: str
     heading: str
     body: str
+    labels: str = ""
+    """The bold words of the text, which are the controls that it explains."""
 
     @property
     def anchor(self) -> str:
@@ -53,7 +59,8 @@ def split_sections(page: str, markdown: str) -> Iterator[GuideSection]:
     """Yield the sections of a Markdown page."""
     _, *parts = _HEADING.split(markdown)
     for heading, text in zip(parts[::2], parts[1::2], strict=True):
-        yield GuideSection(page, heading, _MARKUP.sub("", _IMAGE.sub("", text)))
+        labels = "; ".join(_BOLD.findall(text))
+        yield GuideSection(page, heading, _MARKUP.sub("", _IMAGE.sub("", text)), labels)
 
 
 def search_sections(sections: Iterable[GuideSection], query: str) -> tuple[GuideSection, ...]:
@@ -71,12 +78,13 @@ def search_sections(sections: Iterable[GuideSection], query: str) -> tuple[Guide
     complete: list[tuple[float, GuideSection]] = []
     partial: list[tuple[float, GuideSection]] = []
     for section, own_weights in zip(candidates, zip(*weights, strict=True), strict=False):
-        score = sum(map(mul, own_weights, rarities)) * (1 + _heading_share(subjects, section))
         missing = own_weights.count(0)
-        if not missing:
-            complete.append((score, section))
-        elif missing == 1 and len(subjects) > 1:
-            partial.append((score, section))
+        if missing > 1 or not any(own_weights):
+            continue
+        score = sum(map(mul, own_weights, rarities)) * (1 + _heading_share(subjects, section))
+        if section.heading.endswith("?") and len(subjects) < _WORDS_OF_A_QUESTION:
+            score *= _SPECIAL_CASE_WEIGHT
+        (partial if missing else complete).append((score, section))
     # A section that lacks a word still counts if it answers the others better, as its heading may do.
     least = max((score for score, _ in complete), default=0) if len(complete) >= _ENOUGH_RESULTS else 0
     found = complete + [(score * _PARTIAL_WEIGHT, section) for score, section in partial if score > least]
@@ -86,6 +94,7 @@ def search_sections(sections: Iterable[GuideSection], query: str) -> tuple[Guide
 def _weigh(subject: Subject, section: GuideSection, page_title: str) -> float:
     """Return how much a section is about a subject; 0 if it does not mention it."""
     weight = _HEADING_WEIGHT * subject.strength_in(section.heading) + subject.strength_in(page_title)
+    weight += subject.strength_in(section.labels)
     # As in BM25, each further mention adds less, and a long section needs more of them.
     mentions = subject.mentions_in(section.body)
     return weight + _BODY_WEIGHT * mentions / (mentions + 1 + len(section.body) / _USUAL_LENGTH)
