@@ -14,6 +14,7 @@ from wizard.model.labels.names import BILL_GROUP_LABELS
 from wizard.model.parts.catalogue import Cable, HostedBackup, Part, Subscription, Switch, TapeDrive, TapeMedia
 from wizard.model.results.bill import ServerRole, ServerType
 from wizard.model.results.line_keys import base_key
+from wizard.model.results.location import location_label
 from wizard.model.sales.offer import Offer, OfferLine
 from wizard.model.values.money import to_cents
 from wizard.model.values.text import Text
@@ -120,9 +121,8 @@ def bid_blocks(offer: Offer) -> tuple[BidBlock, ...]:
         count = _count(kind, lines, parts)
         label = _label(kind, lines, count, offer.years, parts)
         if kind in SERVER_KINDS and kinds[kind] > 1 and lines[0].server is not None:
-            label = Text(
-                "{name} ({details})", name=lines[0].server.title, details=lines[0].location or lines[0].server.name
-            )
+            details = location_label(lines[0].location) if lines[0].location else lines[0].server.name
+            label = Text("{name} ({details})", name=lines[0].server.title, details=details)
         once = sum(
             (Fraction(line.net) * shares[line.group, "once"] for line in lines if line.per == "once"), Fraction(0)
         )

@@ -55,7 +55,7 @@ class ScheduleEditor:
                 tr("Change the bid to {amount}", amount=difference.asked_text), f"adopt-{difference.kind}", adopt
             )
         yield Action(
-            tr("Use the buyer’s quantity, at the same total"),
+            tr("Divide by the buyer’s quantity"),
             "buyers-quantity",
             partial(self.apply, choices.use_buyers_quantity, row),
         )
