@@ -243,7 +243,8 @@ BACKUP_PAIRS = [
     ),
     (
         WARNING,
-        "The daily copy needs 478 Mbit/s for 8 hours a day; the link provides only 477 Mbit/s.",
+        "The daily copy needs 478 Mbit/s for 8 hours a day; the link provides only 477 Mbit/s. "
+        "The copy does not count as protection until the link is faster or the sync window is longer.",
         ("hci-ceph", backup_project(offsite="one-way", offsite_mbps=477)),
         ("hci-ceph", backup_project(offsite="one-way", offsite_mbps=478)),
     ),
