@@ -31,7 +31,7 @@ CARELESS = {
     "staff": "a",
     "layout": "B",
     "site-line": "1000",
-    "growth": "maybe 15 %",
+    "growth": "10-15 %",
     "backups": "backup-hosted",
     "budget": "40-50k",
     "when": "half",
@@ -76,7 +76,7 @@ def test_each_doubt_is_quoted_with_what_was_assumed(careless):
         "which does not suit two sites that take over by themselves",
         "How many virtual servers are there? “About 12”; read as 12",
         "What is your budget? “40-50k”; not understood, so we assume: no limit",
-        "How fast are your IT needs growing? “maybe 15 %”; not understood, so we assume: hardly, or not at all",
+        "How fast are your IT needs growing? “10-15 %”; not understood, so we assume: hardly, or not at all",
         "What if a server fails? unknown; assumed: as the design standard proposes",
         "How large are the VMs? sizes assumed for 12 VMs",
     ]
@@ -91,7 +91,7 @@ def test_a_doubt_stays_after_saving_and_closes_with_an_answer(careless, tmp_path
     assert open_notes(reopened) == open_notes(careless)
     answered = with_answer(reopened, "workload.growth_percent_per_year", 15)
     assert "growing" not in "".join(notes(open_notes(answered)))
-    assert "How fast are your IT needs growing? “maybe 15 %”" in notes(other_notes(answered))
+    assert "How fast are your IT needs growing? “10-15 %”" in notes(other_notes(answered))
     assert "About 12" not in "".join(notes(open_notes(with_doubts_checked(reopened))))
 
 
@@ -176,6 +176,14 @@ def test_a_figure_or_a_yes_finds_its_option_and_a_doubtful_list_is_named(tmp_pat
     found = notes(open_notes(project))
     assert found[0] == "Was the list read correctly? 1 point to check in the list below"
     assert "does not suit two sites" in found[1]
+
+
+def test_a_growth_between_the_options_is_taken_and_quoted(tmp_path):
+    project = returned_project(
+        fill_questionnaire(tmp_path / "form.xlsx", {"guests": 5, "growth": "ca. 12,5 % im Jahr"})
+    )
+    assert project.workload.growth_percent_per_year == 12.5
+    assert "How fast are your IT needs growing? “ca. 12,5 % im Jahr”; read as 12.5" in notes(open_notes(project))
 
 
 def test_a_form_of_format_1_still_opens():

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from decimal import Decimal
+from fractions import Fraction
 from typing import Final, TypeVar
 
 from pydantic import ValidationError
@@ -21,7 +22,15 @@ from wizard.flow.project.site_layout import (
 )
 from wizard.flow.questionnaire.form import form_questions, survey_questions
 from wizard.flow.questionnaire.open_answers import answer_state
-from wizard.flow.questionnaire.readings import Reading, read_amount, read_choice, read_count, read_figure, read_size
+from wizard.flow.questionnaire.readings import (
+    Reading,
+    read_amount,
+    read_choice,
+    read_count,
+    read_figure,
+    read_growth,
+    read_size,
+)
 from wizard.flow.questionnaire.returned import ReturnedForm
 from wizard.flow.scenarios.backup_choices import BACKUP_PLACES
 from wizard.flow.scenarios.failure_levels import LEVEL_ANSWERS
@@ -94,7 +103,7 @@ class _FormReader:
         if kind != "conflict":
             self._doubts.pop((question, "read-as"), None)
             self._doubts.pop((question, "not-understood"), None)
-        doubt = DoubtfulAnswer(question=question, kind=kind, words=self._words(question), reading=str(reading))
+        doubt = DoubtfulAnswer(question=question, kind=kind, words=self._words(question), reading=_as_text(reading))
         self._doubts[question, kind] = doubt
 
     def _value(self, question: str, read: Callable[[Cell], Reading[_Value]]) -> _Value | None:
@@ -213,6 +222,8 @@ class _FormReader:
             self._note_unused("not-used", question_id)
         elif (key := self._choice(question_id)) is not None:
             self._project = answer_question(self._project, question, question.option_by_id(key))
+        elif question_id == "growth" and (percent := self._value(question_id, read_growth)) is not None:
+            self._apply(question_id, lambda project: with_answer(project, question.key, percent))
 
     def _note_conflicts(self) -> None:
         """Both answers stay: the sizing reports the missed requirement, and this names the pair."""
@@ -236,6 +247,10 @@ class _FormReader:
                 self._doubt(question, "not-found")
         unknown = [question for question in self._form.cells if question not in form_questions()]
         self._note_unused("unknown-question", *unknown[:_MAX_UNKNOWN_QUESTIONS])
+
+
+def _as_text(reading: object) -> str:
+    return f"{float(reading):g}" if isinstance(reading, Fraction) else str(reading)
 
 
 def _branch_row(project: Project) -> int:

@@ -29,6 +29,8 @@ _OTHER_BASIS: Final = re.compile(r"million|\d ?t\b|grand|month|monat|year|jahr|g
 """Words after which the figure alone is not the net budget, as in “900 a month” or “60,000 including VAT”."""
 _FIGURE_UNITS: Final = {"growth": "%", "years": "years", "site-line": "Gbit/s", "line": "Mbit/s"}
 """The questions whose options stand for a figure, with the unit of their field."""
+_YEARLY_PERCENT: Final = re.compile(r"(?!.*mon(?:th|at))[^\d-]*(\d+(?:[.,]\d)?) ?%\D*", re.IGNORECASE)
+"""One percentage among words, as in “about 15 % a year”, but no range, decline or monthly rate."""
 _YES: Final = ("yes", "ja")
 _MAX_FIELD_LENGTH: Final = 200
 
@@ -74,6 +76,12 @@ def read_figure(cell: Cell, question: SurveyQuestion) -> Reading[str]:
         figures = {figure * 100 if figure < 1 else figure for figure in figures}
     meant = (key for key, option in options.items() if Fraction(option.assignments[question.key]) in figures)
     return Reading(next(meant, None))
+
+
+def read_growth(cell: Cell) -> Reading[Fraction]:
+    """Return a growth in per cent that is none of the options."""
+    match = _YEARLY_PERCENT.fullmatch(cell_as_text(cell).strip()[:_MAX_FIELD_LENGTH])
+    return Reading(None if match is None else parse_numbers(match[1])[0])
 
 
 def _number(cell: Cell) -> Fraction | None:
