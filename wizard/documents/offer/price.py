@@ -202,28 +202,31 @@ def example_price_notes(source: DocumentSource) -> Iterator[str]:
         yield truncate_line(source.formatter.language.translate(offer.assessment.catalogue_label), _MAX_LABEL_LENGTH)
 
 
-def unconfirmed_price_notes(source: DocumentSource) -> Iterator[str]:
-    """Yield which prices are estimated or expired. Items are named only if they are the exception."""
+def unconfirmed_price_notes(source: DocumentSource, *, lists_items: bool = True) -> Iterator[str]:
+    """Yield which prices are estimated or expired. Listed items are named only if they are the exception."""
+    most_named = _MAX_NAMED_ITEMS if lists_items else 0
     offer = source.offer
     render = source.formatter.render
     lines = [line for line in offer.lines if line.quoted and not line.is_estimate and line.group != PACKAGE_HEADING]
     others = [line for line in lines if not offer.has_example_price(line)]
     estimated = [line for line in others if line.price_estimated]
     if estimated:
-        prices = _name_prices(estimated, lines)
+        prices = _name_prices(estimated, lines, most_named)
         yield render(Text("Estimated, and not yet confirmed by a supplier: {prices}.", prices=prices))
     expired = [line for line in others if line.price_stale]
     if expired:
-        yield render(Text("No longer valid on the offer date: {prices}.", prices=_name_prices(expired, lines)))
+        yield render(
+            Text("No longer valid on the offer date: {prices}.", prices=_name_prices(expired, lines, most_named))
+        )
 
 
-def _name_prices(marked: Sequence[OfferLine], lines: Sequence[OfferLine]) -> Text:
+def _name_prices(marked: Sequence[OfferLine], lines: Sequence[OfferLine], most_named: int) -> Text:
     """Return which of all prices are meant, by the items on the side that is the exception."""
     marked_positions = dict.fromkeys(line.position for line in marked)
     other_positions = [line.position for line in lines if line.position not in marked_positions]
     if not other_positions:
         return Text("all prices")
-    if min(len(marked_positions), len(other_positions)) > _MAX_NAMED_ITEMS:
+    if min(len(marked_positions), len(other_positions)) > most_named:
         return Text("{n} of {total:price|prices}", n=len(marked_positions), total=len(lines))
     if len(marked_positions) <= len(other_positions):
         return Text("the prices under {items}", items=", ".join(marked_positions))

@@ -337,7 +337,7 @@ def _price(source: DocumentSource) -> Iterator[Topic]:
         *budget_notes(source),
         render(status),
         "" if examples is None else render(examples),
-        *unconfirmed_price_notes(source),
+        *unconfirmed_price_notes(source, lists_items=False),
         *licence_notes(source, with_amount=False),
     )
     caveats = [NoteBlock("warning", "", text) for text in _texts_of(caveat_blocks(source))]
