@@ -34,9 +34,7 @@ def _as_priced(option: UpgradeOption, priced: PricedChange) -> UpgradeOption:
 
 def with_upgrade_option(project: Project, way: ExtensionKind | None) -> Project:
     """Return the project set to an extension, or to buying new servers if ``way`` is None. Its backup stays."""
-    if (
-        way is not None and not project.existing.keep_nodes
-    ):  # as on Current setup, with the arrays that they use
+    if way is not None and not project.existing.keep_nodes:  # as on Current setup, with the arrays that they use
         keepable = [cluster.place for cluster in reusable_clusters(project) if "keep" in cluster.ways]
         project = with_ways(project, dict.fromkeys(keepable, "keep")) if keepable else project
     clusters = (part for part in parts_of(project.configuration or NO_HARDWARE) if part != BACKUP_PART)
