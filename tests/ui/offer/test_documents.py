@@ -199,3 +199,10 @@ def test_the_slides_are_one_file_and_record_no_revision(person: Person) -> None:
     click(person, "main-action")
     assert [path.suffix for path in person.answers.directory.iterdir()] == [".pptx"]
     assert person.session.project.revisions == ()
+
+
+def test_f1_opens_the_page_on_documents(person: Person) -> None:
+    open_documents(person)
+    person.press("F1")
+    assert person.window.guide.page_list.currentItem().text() == "Documents"
+    person.window.guide.close()
