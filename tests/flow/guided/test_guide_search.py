@@ -74,6 +74,15 @@ def test_a_word_is_found_in_its_forms_but_not_inside_others(query, found, not_fo
     assert [section.page for section in search_sections(sections, query)] == ["right"]
 
 
+def test_words_side_by_side_count_more_than_scattered_ones():
+    bodies = {
+        "apart": "The VMs stay off until they are powered.",
+        "together": "Some are left as powered-off VMs there.",
+    }
+    sections = [GuideSection(page, "Title", body) for page, body in bodies.items()]
+    assert [section.page for section in search_sections(sections, "powered off VMs")] == ["together", "apart"]
+
+
 def test_punctuation_and_fillers_find_nothing():
     assert [search_sections(manual("en"), query) for query in ("", "(*", "how do I")] == [(), (), ()]
 

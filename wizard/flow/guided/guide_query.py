@@ -67,6 +67,12 @@ class Subject:
         matches = (spelling.pattern.search(text) for spelling in self._possible_in(text))
         return next((match[0] for match in matches if match), "")
 
+    def is_followed_by(self, other: Subject, text: str) -> bool:
+        """Return whether a text has the typed words of two subjects side by side, as in “powered-off VMs”."""
+        first = self.spellings[0].pattern
+        second = other.spellings[0].pattern
+        return any(second.match(text, match.end() + 1) for match in first.finditer(text))
+
     def removed_from(self, text: str) -> str:
         """Return a text without the mentions."""
         for spelling in self._possible_in(text):

@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
+from itertools import pairwise
 from math import log
 from operator import mul
 from typing import Final
@@ -24,6 +25,7 @@ _PARTIAL_WEIGHT: Final = 0.7
 _SPECIAL_CASE_WEIGHT: Final = 0.8
 """A heading that is a question usually treats a special case, and a single word asks for the general one."""
 _WORDS_OF_A_QUESTION: Final = 2
+_PHRASE_WEIGHT: Final = 1.4
 _USUAL_LENGTH: Final = 600
 _ENOUGH_RESULTS: Final = 3
 
@@ -82,6 +84,8 @@ def search_sections(sections: Iterable[GuideSection], query: str) -> tuple[Guide
         if missing > 1 or not any(own_weights):
             continue
         score = sum(map(mul, own_weights, rarities)) * (1 + _heading_share(subjects, section))
+        text = f"{section.heading} {section.body}"
+        score *= _PHRASE_WEIGHT ** sum(first.is_followed_by(second, text) for first, second in pairwise(subjects))
         if section.heading.endswith("?") and len(subjects) < _WORDS_OF_A_QUESTION:
             score *= _SPECIAL_CASE_WEIGHT
         (partial if missing else complete).append((score, section))
