@@ -236,6 +236,9 @@ class Answers(Dialogs):
     def ask_report_path(self, parent: Any, default_name: str) -> Path | None:
         return None if self.directory is None else self.directory / default_name
 
+    def ask_questionnaire(self, parent: Any, names: Any, language: Any) -> tuple[Path, str] | None:
+        return None if self.directory is None else (self.directory / "Questionnaire.xlsx", "en")
+
     def ask_inventory_files(self, parent: Any, initial: str = "") -> list[Path]:
         return self.importing
 
