@@ -98,10 +98,11 @@ class Deal:
         self.assessment = self.sizer.size(self.project, DAY, offered_only=True)
         self.offer = self.design and make_offer(self.project, self.assessment, on=DAY, view="internal")
 
-    def edited(self, project):
-        """Return a changed project as the window would store it."""
+    def edited(self, project, *, is_plain=False):
+        """Return a changed project as the window would store it. The self-assessment stores no trade-offs."""
         shown = ShownProject(self.project, self.assessment)
-        return complete_edit(self.project, project, shown, shown if self.stores_trade_offs else None)
+        start = shown if self.stores_trade_offs and not is_plain else None
+        return complete_edit(self.project, project, shown, start)
 
     def apply(self, project):
         self.history.record_change(self.edited(project), Text("Step"))
