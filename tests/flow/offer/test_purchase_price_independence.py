@@ -173,7 +173,7 @@ def test_bid_is_identical_for_both_price_lists_and_omits_the_budget(tmp_path):
 
     def capture_offer(work, progress):
         offers.append(work.args[0])
-        return
+        return work(progress)
 
     for tenths, pricing in ((8, {"markup_percent": D(25)}), (4, {"margin_percent": D(60)})):
         sizer = sizer_with_costs(tenths, COST_ONLY)

@@ -101,7 +101,7 @@ def test_a_topology_at_one_site_is_sized_and_leaves_the_other_site_alone():
 @pytest.mark.slow
 def test_the_cards_of_two_rooms_name_all_servers_and_a_missed_requirement():
     deal = deal_of(30, "rooms")
-    assert "even if 2 nodes fail at once" in str(describe_failure(deal.design))
+    assert "even if a whole site fails" in str(describe_failure(deal.design))
     card = str(describe_card(price_level("basic", deal.pricer)))
     assert card.startswith("3 nodes with Ceph and 3 standby nodes.")
     assert "this design does not do that" in card
