@@ -6,6 +6,7 @@ from collections.abc import Sequence
 from fractions import Fraction
 from typing import NamedTuple
 
+from wizard.documents.offer.failure_table import FAILURES_TITLE
 from wizard.documents.offer.key_facts import KeyFact
 from wizard.documents.offer.opening import describe_other_vms, describe_system
 from wizard.model.inputs.mail_gateways import mail_gateway_vms
@@ -14,8 +15,6 @@ from wizard.model.results.design import Design
 from wizard.model.results.loads import fastest_growth, growth_parameters
 from wizard.model.sales.offer import Offer
 from wizard.model.values.text import Text
-
-FAILURES_TITLE = Text("If something fails")
 
 
 class _CapacityTitles(NamedTuple):
