@@ -177,10 +177,12 @@ def describe_site_link(design: Design) -> Text | None:
 
 def describe_greater_site_loss(choice: DesignChoice, choices: Iterable[DesignChoice]) -> Text | None:
     """Warn if the loss of a site costs more data than with a cheaper choice, which nobody would expect."""
-    own = _first_failover(choice)
+    own = _first_failover(choice.design)
     if own is None or own.rpo_minutes is None:
         return None
-    cheaper = (_first_failover(other) for other in choices if other.estimate.total_net < choice.estimate.total_net)
+    cheaper = (
+        _first_failover(other.design) for other in choices if other.estimate.total_net < choice.estimate.total_net
+    )
     safer = [
         other for other in cheaper if other and other.rpo_minutes is not None and other.rpo_minutes < own.rpo_minutes
     ]
@@ -189,8 +191,8 @@ def describe_greater_site_loss(choice: DesignChoice, choices: Iterable[DesignCho
     return Text("A cheaper choice loses less data here.") if safer else None
 
 
-def _first_failover(choice: DesignChoice) -> SiteFailover | None:
-    return None if choice.design is None else next(iter(site_failovers(choice.design)), None)
+def _first_failover(design: Design | None) -> SiteFailover | None:
+    return None if design is None else next(iter(site_failovers(design)), None)
 
 
 def describe_standby_switch(design: Design) -> Text | None:
@@ -202,8 +204,8 @@ def describe_standby_switch(design: Design) -> Text | None:
 
 def minutes_lost_with_site(design: Design) -> Fraction | int | None:
     """Return the data loss if a site is lost; None unless another site takes over."""
-    failovers = site_failovers(design)
-    return failovers[0].rpo_minutes if failovers else None
+    failover = _first_failover(design)
+    return None if failover is None else failover.rpo_minutes
 
 
 class PlainBackup(NamedTuple):
