@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from decimal import Decimal
-from fractions import Fraction
 from typing import Final, TypeVar
 
 from pydantic import ValidationError
@@ -103,7 +102,7 @@ class _FormReader:
         if kind != "conflict":
             self._doubts.pop((question, "read-as"), None)
             self._doubts.pop((question, "not-understood"), None)
-        doubt = DoubtfulAnswer(question=question, kind=kind, words=self._words(question), reading=_as_text(reading))
+        doubt = DoubtfulAnswer(question=question, kind=kind, words=self._words(question), reading=str(reading))
         self._doubts[question, kind] = doubt
 
     def _value(self, question: str, read: Callable[[Cell], Reading[_Value]]) -> _Value | None:
@@ -247,10 +246,6 @@ class _FormReader:
                 self._doubt(question, "not-found")
         unknown = [question for question in self._form.cells if question not in form_questions()]
         self._note_unused("unknown-question", *unknown[:_MAX_UNKNOWN_QUESTIONS])
-
-
-def _as_text(reading: object) -> str:
-    return f"{float(reading):g}" if isinstance(reading, Fraction) else str(reading)
 
 
 def _branch_row(project: Project) -> int:

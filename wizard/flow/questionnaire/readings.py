@@ -78,10 +78,10 @@ def read_figure(cell: Cell, question: SurveyQuestion) -> Reading[str]:
     return Reading(next(meant, None))
 
 
-def read_growth(cell: Cell) -> Reading[Fraction]:
+def read_growth(cell: Cell) -> Reading[Decimal]:
     """Return a growth in per cent that is none of the options."""
     match = _YEARLY_PERCENT.fullmatch(cell_as_text(cell).strip()[:_MAX_FIELD_LENGTH])
-    return Reading(None if match is None else parse_numbers(match[1])[0])
+    return Reading(None if match is None else Decimal(match[1].replace(",", ".")))
 
 
 def _number(cell: Cell) -> Fraction | None:
