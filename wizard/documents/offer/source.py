@@ -31,11 +31,13 @@ from wizard.model.labels.names import BILL_GROUP_LABELS, describe_retention
 from wizard.model.parts.catalogue import Part
 from wizard.model.parts.standby import standby_site_label
 from wizard.model.results.assessment import Assumption, JudgedTopology
+from wizard.model.results.deal_facts import DealFacts
 from wizard.model.results.design import SiteDesign
 from wizard.model.results.existing import ExistingAssessment, Extension
 from wizard.model.results.failures import Downtime, Failure
 from wizard.model.results.sizing_basis import states_retention
 from wizard.model.sales.offer import Offer, solution_title
+from wizard.model.sales.offer_facts import offer_facts
 from wizard.model.values.calculation import Calculation, TracedNumber, calculation_of, rename_provenance
 from wizard.model.values.faults import InputFault
 from wizard.model.values.text import Text
@@ -72,6 +74,11 @@ class DocumentSource:
         if aliases and self.offer.view == "customer" and not self.offer.project.offer.attach_vm_list:
             language = replace(language, vm_aliases=aliases)
         object.__setattr__(self, "formatter", replace(self.formatter, language=language))
+
+    @cached_property
+    def facts(self) -> DealFacts:
+        """The record from which the chapters choose their sentences."""
+        return offer_facts(self.offer)
 
     def has_chapter(self, chapter: str) -> bool:
         """Return whether a chapter is selected."""

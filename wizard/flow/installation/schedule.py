@@ -12,11 +12,12 @@ from math import ceil
 from typing import Final
 
 from wizard.flow.installation.plan import build_handover_plan
-from wizard.flow.offer.services import estimate_service_days, sells_migration
+from wizard.flow.offer.services import estimate_service_days
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.delivery.handover import HandoverPlan
 from wizard.model.inputs.project import Project
 from wizard.model.sales.offer import Offer
+from wizard.model.sales.offer_facts import sells_migration
 from wizard.model.sales.schedule import Milestone, Schedule
 from wizard.model.values.faults import InputFault
 from wizard.model.values.rulebook import Rulebook

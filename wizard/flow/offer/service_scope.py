@@ -12,6 +12,7 @@ from wizard.flow.offer.services import count_installed_equipment, migrated_group
 from wizard.model.inputs.offer_terms import ROUNDING_ID, SCOPE_PARTS, OwnPosition, ScopePart
 from wizard.model.inputs.seller_text import SellerText
 from wizard.model.labels.names import SALES_UNIT_LABELS, join_texts
+from wizard.model.results.deal_facts import design_facts
 from wizard.model.sales.offer import Offer, OfferLine, Remark
 from wizard.model.sales.work_scope import SCOPE_PART_LABELS, ScopeText, ServiceScope
 from wizard.model.values.text import Text
@@ -142,9 +143,11 @@ class SoldService:
         if not self.figures:
             return None
         if self.key == "installation":
-            labels = (
+            labels = [
                 label.filled(n=self.figures[name]) for name, label in _EQUIPMENT_LABELS.items() if name in self.figures
-            )
+            ]
+            if "nodes" in self.figures and design_facts(self.offer.design).layout in ("sites", "clusters"):
+                labels.append(Text("Datacenter Manager"))
             if sites := self.figures.get("sites"):
                 return Text("{equipment}; {n:site|sites}", equipment=join_texts(labels), n=sites)
             return join_texts(labels)

@@ -23,7 +23,6 @@ from wizard.model.inputs.workload import GuestGroup
 from wizard.model.parts.catalogue import TapeDrive
 from wizard.model.parts.configuration import BackupConfiguration, ClusterConfiguration, Configuration, storage_family
 from wizard.model.sales.offer import Offer, OfferLine
-from wizard.model.sales.running_costs import ONE_OFF_COST_HEADINGS
 from wizard.model.values.money import ZERO, to_cents
 from wizard.model.values.rulebook import Rulebook
 from wizard.model.values.text import Language
@@ -32,7 +31,6 @@ from wizard.persistence.rulebook import bundled_rulebook
 
 DAY_RATE_SETTING: Final = "day_rate"
 DAY_RATE_CURRENCY_SETTING: Final = "day_rate_currency"
-_MIGRATION_WORDS = re.compile("migra|umzug", re.IGNORECASE)
 _WITNESSES = ("qdevice", "tie-breaker")
 _PROPOSED_FIELDS = ("quantity", "unit_net")
 
@@ -152,13 +150,6 @@ def _groups_to_migrate(
         return list(groups)
     main_site = next((site.name for site in project.sites if site.role == "data"), None)
     return [group for group in groups if (group.site or main_site) in sites]
-
-
-def sells_migration(offer: Offer) -> bool:
-    """Return whether the total includes a migration service, proposed or typed."""
-    headings = ONE_OFF_COST_HEADINGS["services"]
-    work = (line for line in offer.lines if line.counted and line.per == "once" and line.group in headings)
-    return any(_MIGRATION_WORDS.search(f"{line.key} {line.text}") for line in work)
 
 
 def _round_to_half(days: Fraction | int) -> Decimal:

@@ -6,10 +6,12 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from wizard.flow.offer.service_scope import sold_services
-from wizard.flow.offer.services import migrated_groups, offer_rules, sells_migration
+from wizard.flow.offer.services import migrated_groups, offer_rules
 from wizard.flow.offer.vm_table import vm_sections
 from wizard.model.labels.names import join_texts
+from wizard.model.results.site_facts import Guests
 from wizard.model.sales.offer import Offer
+from wizard.model.sales.offer_facts import offer_facts, sells_migration
 from wizard.model.sales.work_scope import VmSection, WorkScope
 from wizard.model.values.text import Text
 
@@ -32,10 +34,14 @@ def with_work_scope(offer: Offer) -> Offer:
 def _summarise_vms(offer: Offer, sections: Sequence[VmSection]) -> Text:
     migrated = sum(section.count for section in sections if section.fate == "migrated")
     planned = sum(section.count for section in sections if section.fate == "planned")
+    facts = offer_facts(offer)
     sentences = [Text("The system is sized for {n:running VM|running VMs}.", n=migrated + planned)]
+    if containers := facts.guests.containers:
+        guests = Guests(migrated + planned - containers, containers)
+        sentences = [Text("The system is sized for {guests}.", guests=guests.describe())]
     if migrated and planned:
         sentences.append(Text("The price includes the migration of {n:VM|VMs}.", n=migrated))
-    elif planned and not offer.design.keeps_servers:  # VMs on reused servers may need no migration.
+    elif planned and facts.needs_migration:
         sentences.append(Text("Migration is not included."))
     if offer.has_assumed_sizes:
         sentences.append(Text("Sizes that you have not stated are our assumption."))

@@ -10,9 +10,9 @@ from wizard.flow.costs.schedule import RowPlan, once, yearly
 from wizard.flow.offer.services import (
     default_day_rate,
     estimate_service_days,
-    sells_migration,
 )
 from wizard.model.sales.offer import OfferLine
+from wizard.model.sales.offer_facts import sells_migration
 from wizard.model.sales.running_costs import CostKey, Payment
 from wizard.model.values.money import ZERO, round_to_whole
 from wizard.model.values.text import Text
