@@ -10,6 +10,7 @@ from wizard.documents.drawings.system import shapes, words
 from wizard.documents.drawings.system.canvas import QUIET, TITLE, Box, Canvas, Style
 from wizard.documents.drawings.system.contents import BackupServers
 from wizard.model.labels.names import join_texts, join_with_and
+from wizard.model.results.backup_facts import backup_facts
 from wizard.model.results.design import Design
 from wizard.model.values.text import Text
 
@@ -72,7 +73,7 @@ def draw_backup(canvas: Canvas, design: Design, servers: Sequence[BackupServers]
         details = _describe_backup(canvas, design, servers[0])
         detail = next((text for text in details if canvas.width_of(text) <= column.width - 16), details[-1])
         return _draw_box(canvas, column, _title(servers[0], Text("Backup")), detail, servers[0])
-    elsewhere = words.backup_without_server(design)
+    elsewhere = words.backup_without_server(backup_facts(design))
     return (
         _draw_missing(canvas, column, Text("No backup")) if elsewhere is None else _draw_box(canvas, column, *elsewhere)
     )
@@ -82,15 +83,15 @@ def draw_copies(
     canvas: Canvas, design: Design, servers: Sequence[BackupServers], above: Box, *, can_add: bool
 ) -> float:
     """Draw the copies below the first backup; return the lower edge."""
-    rule = design.copy_rule
-    if rule is None:
+    facts = backup_facts(design)
+    if not facts.is_sold:
         return above.bottom
     column = above._replace(y=above.bottom + _ARROW_LENGTH)
     remote = servers[1] if len(servers) > 1 else None
-    offsite = words.offsite_place(design)
-    offline = words.offline_media(design)
+    offsite = words.offsite_place(facts)
+    offline = words.offline_media(facts)
     places = [place for place in (Text("own server") if remote else None, offsite, offline) if place is not None]
-    if not places and rule.offsite:
+    if not places and (facts.survives_site or facts.kind == "provider"):
         return above.bottom
     if not places:
         canvas.shapes.append(
@@ -104,7 +105,9 @@ def draw_copies(
     if remote is not None and len(places) > 1:
         places[0] = Text("on an off-site server")
     detail = join_with_and(places)
-    if not rule.offsite:
+    if facts.slow_link is not None and facts.slow_link.carries == "copy":
+        detail = Text("{media}; needs a faster link", media=detail)
+    elif facts.media and not facts.survives_site:
         detail = Text("{media}, to be taken off site", media=detail)
     canvas.arrow((above.centre, above.bottom + 6), (above.centre, column.y - 6))
     if remote is not None:
@@ -115,7 +118,7 @@ def draw_copies(
 def draw_bar(canvas: Canvas, design: Design, servers: BackupServers, box: Box, *, is_copy: bool) -> None:
     """Draw the backup servers of a site below its nodes."""
     shapes.draw_frame(canvas, box, servers.keys)
-    copy_name = Text("Partial copy") if design.syncs_standby_only else Text("Backup copy")
+    copy_name = Text("Partial copy") if backup_facts(design).copies_standby_vms_only else Text("Backup copy")
     title = _title(servers, copy_name if is_copy else Text("Backup"))
     details = _describe_backup(canvas, design, servers)
     y = box.middle + 4.5

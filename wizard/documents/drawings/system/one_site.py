@@ -10,6 +10,7 @@ from wizard.documents.drawings.system.canvas import QUIET, WIDTH, Box, Canvas, S
 from wizard.documents.drawings.system.captions import draw_captions, undrawn_notes
 from wizard.documents.drawings.system.contents import BackupServers, Cluster
 from wizard.documents.drawings.system.shapes import PILL_HEIGHT, PlacedNodes
+from wizard.model.results.backup_facts import backup_facts
 from wizard.model.results.design import Design
 from wizard.model.values.text import Text
 
@@ -51,7 +52,7 @@ def draw_one_site(
         _draw_direct(canvas, cluster, placed, connected, network)
     bottom, unit = storage.draw_cluster(canvas, cluster, placed)
     first_backup = backup.draw_backup(canvas, design, servers, column)
-    if design.includes_backup or design.relies_on_existing_backup:
+    if backup_facts(design).kind != "none":
         canvas.arrow((area.right + 7, node_top + 30), (column.x - 7, node_top + 30))
     right_bottom = backup.draw_copies(canvas, design, servers, first_backup, can_add=can_add)
     if cluster.design.quorum.qdevice and count == 2:
