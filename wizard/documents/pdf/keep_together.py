@@ -33,6 +33,8 @@ _MAX_KEPT_ROWS_HEIGHT = 150.0
 """Number of table rows kept with a heading, and their maximum total height."""
 _MAX_CLOSING_HEIGHT = 42.0
 """Maximum height of a closing note: three lines."""
+_MAX_STRAY_SECTION_HEIGHT = 110.0
+"""Height of a heading with four lines, which is too little for a last page."""
 
 
 def heading_level(block: Block) -> int | None:
@@ -113,6 +115,20 @@ def _ends_section(blocks: Sequence[Block], index: int, *, has_content: bool) -> 
         return True
     # A subheading before any content belongs to the section, but only one strong paragraph does.
     return level == _STRONG_LEVEL and any(heading_level(earlier) == _STRONG_LEVEL for earlier in blocks[:index])
+
+
+def start_of_ending(blocks: Sequence[Block], flowables: Sequence[Sequence[Flowable]]) -> tuple[int, float] | None:
+    """Return the index and the height from which the rest must share a page, if the last section is very short."""
+    last = max((index for index, block in enumerate(blocks) if isinstance(block, Heading)), default=0)
+    if last == 0 or _occupied_height(list(chain(*flowables[last:]))) > _MAX_STRAY_SECTION_HEIGHT:
+        return None
+    if isinstance(blocks[last - 1], PageBreak):
+        return None
+    start = last - 1
+    while start > 0 and (not flowables[start] or heading_level(blocks[start - 1]) is not None):
+        start -= 1  # A closing note has joined the table before it, and a heading stays with its block.
+    height = _occupied_height(list(chain(*flowables[start:])))
+    return (start, height) if height <= _MAX_KEPT_HEIGHT else None
 
 
 def is_closing_note(blocks: Sequence[Block], flowables: Sequence[Sequence[Flowable]], index: int) -> bool:
