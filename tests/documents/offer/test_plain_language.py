@@ -10,7 +10,7 @@ import pytest
 from tests.support.documents import sample
 from tests.support.documents.blocks import BACKUP
 from wizard.documents.offer.plain_language import plain_backup
-from wizard.documents.offer.server_failure import ServerFailure
+from wizard.model.results.server_failure import ServerFailure
 
 DESIGN = sample.design()
 BACKUP_WITHOUT_MEDIA = replace(BACKUP, copy_rule=None, tape=None, removable=None)

@@ -17,10 +17,10 @@ from wizard import cli
 from wizard.documents.offer.document import offer_source
 from wizard.documents.offer.failure_table import failure_scenarios
 from wizard.documents.offer.notices import missed_requirement_notes
-from wizard.documents.proofs.hardware import tolerated_failures
 from wizard.flow.offers import make_offer
 from wizard.flow.results.drill import build_drill, offer_with_drill_results
 from wizard.flow.sizing import bundled_sizer
+from wizard.model.results.server_failure import tolerated_failures
 from wizard.model.values.text import ENGLISH
 from wizard.persistence.projects import write_project
 

@@ -3,7 +3,6 @@
 import pytest
 
 from tests.support.deals import Deal, deal_of, machines
-from wizard.documents.offer.server_failure import ServerFailure
 from wizard.flow.guided.steps import new_project
 from wizard.flow.scenarios.alternative_rows import summarise_outage
 from wizard.flow.scenarios.failure_levels import (
@@ -18,6 +17,7 @@ from wizard.flow.scenarios.failure_levels import (
 from wizard.flow.scenarios.topology_prices import topology_prices
 from wizard.model.inputs.answers import with_answers
 from wizard.model.parts.topology import Topology
+from wizard.model.results.server_failure import ServerFailure
 
 
 @pytest.mark.slow

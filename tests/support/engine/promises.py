@@ -2,9 +2,9 @@
 
 from itertools import combinations
 
-from wizard.documents.proofs.hardware import tolerated_failures
 from wizard.engine.requirements.defaults import resolve_answers
 from wizard.flow.results.drill import build_drill
+from wizard.model.results.server_failure import tolerated_failures
 from wizard.persistence.rulebook import bundled_rulebook
 
 MAX_COMBINATIONS = 25

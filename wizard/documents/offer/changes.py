@@ -53,12 +53,15 @@ def _describe_difference(offer: Offer, difference: Decimal, amount: str) -> Text
     return Text("{change}, or {percent:number} %.", change=change, percent=percent)
 
 
-def changes_chapter(source: DocumentSource) -> Iterable[Block]:
+def changes_chapter(source: DocumentSource, crowding: Crowding = Crowding.NONE) -> Iterable[Block]:
     """Yield the changed answers, and the differences between the two bills."""
     offer = source.offer
     render = source.formatter.render
     if not offer.changes_since:
         return
+    has_table = source.has_decision_pages and not offer.packaged and Crowding.NO_CHANGE_TABLE not in crowding
+    if has_table and len(offer.changes) <= len(offer.change_summary) and len(offer.changed_answers) <= _MAX_ANSWERS:
+        return  # Page 1 has every row.
     yield Heading(1, render(Text("Changes since revision {label}", label=offer.changes_since)), "changes")
     if offer.changed_answers:
         answers = "; ".join(map(source.format_sentence, offer.changed_answers))

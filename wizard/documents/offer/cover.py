@@ -10,7 +10,6 @@ from wizard.documents.offer.parties import address_lines, reference_facts, sende
 from wizard.documents.offer.price import describe_status, example_price_notes, price_box
 from wizard.documents.offer.self_assessment import estimated_price_box
 from wizard.documents.offer.source import DocumentSource
-from wizard.documents.offer.storage_summary import describe_storage
 from wizard.documents.offer.titles import eyebrow_text, format_contact, format_offer_number
 from wizard.model.values.text import Text
 
@@ -43,7 +42,7 @@ def _price_caveats(source: DocumentSource) -> Iterator[str]:
 
 
 def _cover_facts(source: DocumentSource, *, with_validity: bool) -> Iterator[Fact]:
-    """Yield the recipient, the document's number and dates, the customer's references, the sender and the storage."""
+    """Yield the recipient, the document's number and dates, the customer's references and the sender."""
     offer = source.offer
     customer = offer.project.customer
     render = source.formatter.render
@@ -64,8 +63,6 @@ def _cover_facts(source: DocumentSource, *, with_validity: bool) -> Iterator[Fac
         yield Fact(render(sender_label), " · ".join(sender))
     if offer.contact.said:
         yield Fact(render(Text("Your contact")), format_contact(source))
-    if storage := " ".join(map(render, describe_storage(offer.design))):
-        yield Fact(render(Text("Storage")), storage)
 
 
 def _cover_figures(source: DocumentSource) -> tuple[KeyFigure, ...]:

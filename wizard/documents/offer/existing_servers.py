@@ -135,10 +135,11 @@ def existing_servers_chapter(source: DocumentSource) -> Iterable[Block]:
         yield Paragraph(render(Text("and {n:more row|more rows}", n=len(existing.servers) - MAX_DESIGN_ROWS)), "small")
     if existing.retire:
         yield Paragraph(render(Text("{n:server is|servers are} retired, oldest first.", n=existing.retire)))
+    if source.is_brief and not source.offer.check_only:
+        return  # Beside the sizing of a brief offer, the outlook without its additions would only confuse.
     yield Heading(2, render(Text("Capacity outlook without changes")), "lasting")
     yield Paragraph(source.format_sentence(assessment.because))
-    # Beside the sizing of a brief offer, the figures without its additions would only confuse.
-    if assessment.lasting and (source.offer.check_only or not source.is_brief):
+    if assessment.lasting:
         yield from _topology_note(assessment.topology, source)
         yield capacity_outlook_table(assessment.lasting, source)
 

@@ -6,22 +6,21 @@ The self-assessment window and the self-assessment report both use these texts.
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Mapping
 from fractions import Fraction
 from typing import Final, NamedTuple
 
-from wizard.documents.offer.server_failure import ServerFailure, describe_lost_work
 from wizard.model.inputs.project import Project
 from wizard.model.labels.names import join_texts, unchecked_backup_notice
-from wizard.model.parts.standby import VmCoverage
 from wizard.model.parts.topology import Topology
 from wizard.model.results.assessment import Assessment
-from wizard.model.results.backup import OffsiteCopy, ProviderLine
+from wizard.model.results.backup import ProviderLine
+from wizard.model.results.deal_facts import DealFacts, design_facts
 from wizard.model.results.design import Design
 from wizard.model.results.loads import growth_parameters
 from wizard.model.results.location import mbps_between
-from wizard.model.results.missing_copy import describe_missing_copy
-from wizard.model.results.site_loss import SiteFailover, site_failovers
+from wizard.model.results.server_failure import ServerFailure, describe_lost_work
+from wizard.model.results.site_loss import SiteFailover
 from wizard.model.sales.offer import Offer, blocker_notice
 from wizard.model.sales.self_assessment import DesignChoice
 from wizard.model.values.durations import approximate_duration
@@ -147,12 +146,13 @@ def describe_branch_failure(design: Design) -> Text | None:
 
 def describe_site_failure(design: Design) -> Text | None:
     """Return what the loss of a site does, if another one takes over."""
-    for failover in site_failovers(design):
+    facts = design_facts(design)
+    for failover in facts.failovers:
         text = Text("Your IT staff moves the work to the other site in {time}. {loss}")
         if failover.is_automatic:
             text = Text("The other takes over in {time}. {loss}")
         loss = describe_lost_work(failover.rpo_minutes or 0)
-        if not failover.is_automatic and design.standby is not None and design.standby.method == "backup-sync":
+        if not failover.is_automatic and facts.standby is not None and facts.standby.needs_backups:
             loss = join_texts((Text("It starts from the last backup."), loss), " ")
         return text.filled(time=approximate_duration(failover.rto_minutes), loss=loss)
     return None
@@ -192,12 +192,13 @@ def describe_greater_site_loss(choice: DesignChoice, choices: Iterable[DesignCho
 
 
 def _first_failover(design: Design | None) -> SiteFailover | None:
-    return None if design is None else next(iter(site_failovers(design)), None)
+    return None if design is None else next(iter(design_facts(design).failovers), None)
 
 
 def describe_standby_switch(design: Design) -> Text | None:
     """Return what shortens the wait for a repair, if the design has a standby site but no spare server."""
-    if design.standby is None or ServerFailure.of(design).has_reserve:
+    facts = design_facts(design)
+    if facts.standby is None or facts.main_site.server_failure.has_reserve:
         return None
     return Text("Instead of waiting, you can switch to the standby site.")
 
@@ -220,71 +221,57 @@ class PlainBackup(NamedTuple):
 
 def plain_backup(design: Design) -> PlainBackup:
     """Describe the backups of a design."""
-    if design.relies_on_existing_backup:
-        return PlainBackup(Text("To your present backup"), unchecked_backup_notice(design.backup_product))
-    if not design.includes_backup:
+    facts = design_facts(design)
+    backup = facts.backup
+    if backup.kind == "customer":
+        return PlainBackup(Text("To your present backup"), unchecked_backup_notice(backup.product))
+    if backup.kind == "none":
         return PlainBackup(Text("No backup"), Text("There are no backups: deleted data cannot be recovered."))
-    outside = design.outside_backup
-    line: OffsiteCopy | ProviderLine | None = None
-    if design.backup is not None:
-        line = design.backup.provider_line or design.backup.offsite_copy
-    place = Text("To a backup server on site")
+    place = Text("To a machine of your own") if backup.kind == "own-machine" else Text("To a backup server on site")
     restore = Text("Restoring is faster.")
-    if outside is not None:
-        line = outside.line
-        place = Text("To a machine of your own")
-    copies = design.copy_rule
-    if outside is not None and outside.target == "hosted":
+    if backup.kind == "provider":
         place = Text("To a provider")
         restore = Text("A full restore can take days.")
-    elif copies is not None and copies.offsite:
-        servers = design.configuration.backup
-        has_second_server = servers is not None and servers.locations > 1
-        place = (
-            Text("To backup servers at two sites")
-            if has_second_server
-            else Text("{place}, and to a provider", place=place)
-        )
-    if copies is not None and copies.offsite:
-        upload = None if line is None else _describe_upload(design, line)
+    elif backup.survives_site and backup.has_second_server:
+        place = Text("To backup servers at two sites")
+    elif backup.survives_site:
+        place = Text("{place}, and to a provider", place=place)
+    if backup.survives_site:
         fire = Text("The backups survive a fire or theft.")
-        if _copies_to_other_room(design, line):  # The two rooms may be in one building.
+        if backup.copies_to_other_room:
             fire = Text("The backups survive a fire or theft, unless it affects both sites.")
-        return PlainBackup(place, fire, True, upload, restore)
-    if copies is not None and copies.has_portable_media:
+        return PlainBackup(place, fire, True, _describe_upload(facts), restore)
+    if backup.media:
         place = Text("{place}, and to tapes or disks", place=place)
-    return PlainBackup(place, _describe_fire_risk(design, line), restore=restore)
+    return PlainBackup(place, _describe_fire_risk(facts), restore=restore)
 
 
-def _copies_to_other_room(design: Design, line: OffsiteCopy | ProviderLine | None) -> bool:
-    servers = design.configuration.backup
-    has_second_server = servers is not None and servers.locations > 1
-    has_rooms = bool(design.has_nodes and design.main.design.rooms)
-    return has_second_server and has_rooms and design.standby is None and not isinstance(line, ProviderLine)
-
-
-def _describe_upload(design: Design, line: OffsiteCopy | ProviderLine) -> Text:
+def _describe_upload(facts: DealFacts) -> Text | None:
+    link = facts.backup.link
+    if link is None:
+        return None
     text = Text("Your Internet line must send {mbps:number} Mbit/s.")
-    if design.standby is not None and (design.standby.method != "backup-sync" or isinstance(line, ProviderLine)):
+    if facts.standby is not None and (not facts.standby.needs_backups or isinstance(link, ProviderLine)):
         text = Text("They need {mbps:number} Mbit/s on top of the copying to the standby site.")
-    elif design.standby is not None or _copies_to_other_room(design, line):
+    elif facts.standby is not None or facts.backup.copies_to_other_room:
         text = Text("They need {mbps:number} Mbit/s of the link between the sites.")
-    return text.filled(mbps=line.mbps_needed)
+    return text.filled(mbps=link.mbps_needed)
 
 
-def _describe_fire_risk(design: Design, line: OffsiteCopy | ProviderLine | None) -> Text:
-    if design.syncs_standby_only:
-        return describe_missing_copy(design) or Text("Only the backups of the standby VMs are copied.")
-    if design.copy_rule is not None and design.copy_rule.has_portable_media:
+def _describe_fire_risk(facts: DealFacts) -> Text:
+    backup = facts.backup
+    if backup.copies_standby_vms_only:
+        return facts.missing_copy or Text("Only the backups of the standby VMs are copied.")
+    if backup.media:
         return Text("Backups that are taken off site are safe from fire.")
-    if line is not None and not line.keeps_up:
+    if backup.slow_link is not None:
         return Text(
             "A fire would also destroy the backups: an off-site copy needs an upload speed of {needed:number} Mbit/s, "
             "and your Internet connection provides {stated:number}.",
-            needed=line.mbps_needed,
-            stated=line.mbps_stated,
+            needed=backup.slow_link.needed_mbps,
+            stated=backup.slow_link.stated_mbps,
         )
-    if site_failovers(design):
+    if facts.failovers:
         return Text("A fire at the backup server’s site destroys all backups.")
     return Text("A fire or theft destroys data and backups.")
 
@@ -310,17 +297,3 @@ def describe_growth(assessment: Assessment) -> Text | None:
         )
         return text.filled(data=data_rate, rate=rate, n=years)
     return Text("The design allows for {rate:percent} growth a year over {n:year|years}.", n=years, rate=rate)
-
-
-def describe_uncovered_vms(design: Design) -> Iterator[Text]:
-    """Yield how many VMs a manual failover covers, if it leaves some out."""
-    standby = design.standby
-    if standby is None or not standby.unprotected_guests:
-        return
-    if standby.site is None:
-        total = standby.guests + standby.unprotected_guests
-        yield Text("This applies to {n:number} of {total:VM|VMs}.", n=standby.guests, total=total)
-    else:
-        yield VmCoverage(standby.guests, standby.unprotected_guests).describe()
-    if (missing_copy := describe_missing_copy(design)) is not None:
-        yield missing_copy

@@ -1,10 +1,9 @@
-"""The opening of an offer's first page: what we propose, the key facts and the picture."""
+"""The opening of every document: what we propose, the key facts and the picture."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
-from datetime import date
-from typing import Any, Final
+from collections.abc import Iterator
+from typing import Final
 
 from wizard.documents.blocks import Block, KeyFigure, KeyFigures, Paragraph
 from wizard.documents.formatting import MAX_SENTENCE_LENGTH, truncate_line
@@ -16,15 +15,15 @@ from wizard.documents.offer.notices import blocker_notes, missed_requirement_not
 from wizard.documents.offer.opening import describe_contract_end, describe_system, describe_without_nodes
 from wizard.documents.offer.picture import picture_blocks
 from wizard.documents.offer.source import DocumentSource
-from wizard.model.inputs.part_requirements import digest_of
 from wizard.model.labels.names import HYPERVISOR_NAMES, join_texts, join_with_and
 from wizard.model.results.current_clusters import current_clusters, plan_changes
+from wizard.model.results.deal_facts import Service
 from wizard.model.results.estate import project_estate
 from wizard.model.sales.offer import Offer
+from wizard.model.sales.offer_facts import offer_facts
 from wizard.model.values.text import Text
 
 _MAX_PARAGRAPHS: Final = 2
-_SERVICE_KEYS: Final = ("service.installation", "service.migration", "service.training")
 
 
 def proposal_blocks(source: DocumentSource, crowding: Crowding) -> Iterator[Block]:
@@ -40,12 +39,31 @@ def proposal_blocks(source: DocumentSource, crowding: Crowding) -> Iterator[Bloc
     if own_words:
         yield from (Paragraph(line, "lead") for line in _paragraphs(own_words))
     elif introduction := render(standard_introduction(offer)):
-        yield Paragraph(introduction, "lead", render(describe_system(offer.design)) if offer.design.has_nodes else "")
-    shows_picture = Crowding.PICTURE_IN_SIZING not in crowding
-    if offer.design.has_nodes:
-        yield from _fact_blocks(source, shows_picture=shows_picture)
-    elif own_words and (limits := " ".join(map(render, describe_without_nodes(offer)))):
+        yield _lead(source, introduction)
+    if own_words and not source.facts.has_nodes and (limits := " ".join(map(render, describe_without_nodes(offer)))):
         yield Paragraph(limits, "lead")  # Without key facts, the seller's words must not replace these.
+    yield from _facts_and_picture(source, crowding)
+
+
+def introduction_blocks(source: DocumentSource, crowding: Crowding = Crowding.NONE) -> Iterator[Block]:
+    """Yield the opening of a bill, an annex, a bid or a server check: the offer's, without the seller's words."""
+    yield from blocker_notes(source)
+    yield from missed_requirement_notes(source)
+    proposes_nothing = source.offer.check_only and source.facts.has_nodes
+    if not proposes_nothing and (text := " ".join(map(source.formatter.render, describe_proposal(source.offer)))):
+        yield _lead(source, text)
+    yield from _facts_and_picture(source, crowding)
+
+
+def _lead(source: DocumentSource, text: str) -> Paragraph:
+    system = source.formatter.render(describe_system(source.facts)) if source.facts.has_nodes else ""
+    return Paragraph(text, "lead", system)
+
+
+def _facts_and_picture(source: DocumentSource, crowding: Crowding) -> Iterator[Block]:
+    shows_picture = Crowding.PICTURE_IN_SIZING not in crowding
+    if source.facts.has_nodes:
+        yield from _fact_blocks(source, shows_picture=shows_picture)
     if shows_picture:
         yield from picture_blocks(source)
 
@@ -58,7 +76,7 @@ def _paragraphs(words: str) -> list[str]:
 
 
 def _fact_blocks(source: DocumentSource, *, shows_picture: bool) -> Iterator[KeyFigures]:
-    facts = key_facts(source.offer)
+    facts = key_facts(source.offer, with_raw=not source.has_decision_pages)
     shown = beside_picture(facts) if shows_picture else facts
     figures = []
     for fact in shown:
@@ -73,18 +91,20 @@ def _fact_blocks(source: DocumentSource, *, shows_picture: bool) -> Iterator[Key
 
 def standard_introduction(offer: Offer) -> Text:
     """Return what we propose, what that replaces, and which services are sold."""
-    proposal = _describe_proposal(offer) if offer.design.has_nodes else describe_without_nodes(offer)
-    return join_texts((*proposal, *_describe_services(offer), *describe_contract_end(offer)), " ")
+    return join_texts((*describe_proposal(offer), *_describe_services(offer), *describe_contract_end(offer)), " ")
 
 
-def _describe_proposal(offer: Offer) -> Iterator[Text]:
-    design = offer.design
+def describe_proposal(offer: Offer) -> Iterator[Text]:
+    facts = offer_facts(offer)
+    if not facts.has_nodes:
+        yield from describe_without_nodes(offer)
+        return
     existing = offer.project.existing
     platform = HYPERVISOR_NAMES.get("proxmox" if existing.runs_proxmox else existing.hypervisor or "")
     hosts = project_estate(offer.project).hosts if existing.servers else 0
     if _only_extends(offer):
         text = Text("We propose to extend what you run today: {system}.")
-    elif design.retained_nodes:
+    elif facts.reused_servers:
         text = Text("We propose {system}, for which we reuse existing servers.")
     elif hosts and platform:
         text = Text("We propose {system} to replace your {n:server|servers} running {platform}.")
@@ -94,79 +114,42 @@ def _describe_proposal(offer: Offer) -> Iterator[Text]:
         text = Text("We propose {system} to replace your {n:server|servers}.")
         if hosts == 1:
             text = Text("We propose {system} to replace your server.")
-    elif platform and offer.assessment.demand.guests:
+    elif platform and facts.guests.total:
         text = Text("We propose {system} to replace your {platform} environment.")
     else:
         text = Text("We propose {system}.")
-    yield text.filled(system=describe_system(design), n=hosts, platform=platform or "")
-    if standby := sum(nodes.count for nodes in design.standby_nodes):
-        total = standby + sum(nodes.count for nodes in design.active_nodes)
+    yield text.filled(system=describe_system(facts), n=hosts, platform=platform or "")
+    if facts.standby_servers:
         text = Text("{n:more server stands by|more servers stand by} at another site, which makes {total} in all.")
-        yield text.filled(n=standby, total=total)
+        yield text.filled(n=facts.standby_servers, total=facts.standby_servers + facts.servers)
 
 
 def _only_extends(offer: Offer) -> bool:
     """Return whether the offer adds parts to servers that already run Proxmox VE, and no node."""
-    keeps_all = bool(offer.design.retained_nodes) and all(nodes.owned for nodes in offer.design.cluster_nodes)
+    keeps_all = bool(offer.design.cluster_nodes) and all(nodes.owned for nodes in offer.design.cluster_nodes)
     has_parts = any(line.counted and line.group == "nodes" for line in offer.lines)
     return keeps_all and has_parts and offer.project.existing.runs_proxmox
 
 
-def _sold_services(offer: Offer) -> list[str]:
-    sold = {line.key for line in offer.lines if line.counted}
-    return [key for key in _SERVICE_KEYS if key in sold]
-
-
 def _describe_services(offer: Offer) -> Iterator[Text]:
-    phrases = {
-        "service.installation": Text("fit the new parts") if _only_extends(offer) else Text("install the system"),
-        "service.migration": Text("migrate your virtual machines (VMs)"),
-        "service.training": Text("train your administrators"),
+    facts = offer_facts(offer)
+    phrases: dict[Service, Text] = {
+        "installation": Text("fit the new parts") if _only_extends(offer) else Text("install the system"),
+        "migration": Text("migrate your virtual machines (VMs)"),
+        "training": Text("train your administrators"),
     }
-    if sold := _sold_services(offer):
-        yield Text("We will {services}.", services=join_with_and([phrases[key] for key in sold]))
+    if facts.guests.containers:
+        phrases["migration"] = Text("migrate your workload")
+    if sold := [phrase for service, phrase in phrases.items() if service in facts.services]:
+        yield Text("We will {services}.", services=join_with_and(sold))
 
 
 def describe_replacement(offer: Offer) -> Iterator[Text]:
     """Yield why today's servers are replaced, and which clusters are merged. These open the chapter on the sizing."""
-    design = offer.design
-    if not design.has_nodes:
+    facts = offer_facts(offer)
+    if not facts.has_nodes:
         return
-    if not design.retained_nodes:
+    if not facts.reused_servers:
         yield from describe_decision(offer)
-    if not design.blockers:
-        yield from plan_changes(current_clusters(offer.project), design).describe()
-
-
-def introduction_basis(offer: Offer, text: str) -> dict[str, str]:
-    """Return the facts that a seller's introduction rests on. They do not depend on how we word them."""
-    design = offer.design
-    existing = offer.project.existing
-    solution = [
-        _figures(_describe_proposal(offer)) if design.has_nodes else _figures(describe_without_nodes(offer)),
-        [cluster.topology for cluster in design.configuration.clusters],
-        [bool(design.retained_nodes), existing.hypervisor],
-        _figures(describe_contract_end(offer)),
-    ]
-    basis = {"count": str(offer.assessment.demand.guests), "solution": digest_of(solution)}
-    basis["services"] = ", ".join(_sold_services(offer))
-    by_subject: dict[str, list[Any]] = {}
-    facts = key_facts(offer) if design.has_nodes else []
-    for fact in facts:
-        by_subject.setdefault(fact.subject, []).append([fact.kind, _figures((fact.label, fact.value, *fact.details))])
-    basis |= {subject: digest_of(figures) for subject, figures in by_subject.items()}
-    if any(character.isdigit() for character in text):
-        basis["total"] = f"{offer.total_net:.2f} {offer.currency}"
-    return basis
-
-
-def _figures(texts: Iterable[Text]) -> list[str]:
-    """Return the numbers, names and dates in some texts, in an order that their wording does not decide."""
-    figures = []
-    for text in texts:
-        for _, value in text.values:
-            if isinstance(value, Text):
-                figures += _figures([value])
-            else:
-                figures.append(f"{value:%Y-%m}" if isinstance(value, date) else str(value))
-    return sorted(figures)
+    if facts.is_sound:
+        yield from plan_changes(current_clusters(offer.project), offer.design).describe()

@@ -44,11 +44,10 @@ from wizard.documents.offer.prerequisites import prerequisite_blocks
 from wizard.documents.offer.price import caveat_blocks, licence_notes
 from wizard.documents.offer.scope import excluded_items, scope_lists
 from wizard.documents.offer.self_assessment import estimated_price_box, price_estimate
-from wizard.documents.offer.server_failure import ServerFailure
 from wizard.documents.offer.source import DocumentSource
 from wizard.documents.offer.titles import eyebrow_text
 from wizard.model.labels.names import join_texts
-from wizard.model.results.design import Design
+from wizard.model.results.deal_facts import design_facts
 from wizard.model.results.failures import NO_PROMISE_NOTICE
 from wizard.model.sales.self_assessment import DesignChoice, SelfAssessment
 from wizard.model.values.text import Text
@@ -64,9 +63,7 @@ def report_first_page(source: DocumentSource, crowding: Crowding) -> Iterator[Bl
     yield Heading(1, render(plain_title(offer.design)), "front", front_matter=True)
     yield from blocker_notes(source)
     yield from missed_requirement_notes(source)
-    yield Paragraph(
-        " ".join((*map(render, _describe_design(offer.design)), *describe_existing_verdict(source))), "lead"
-    )
+    yield Paragraph(" ".join((*map(render, _describe_design(source)), *describe_existing_verdict(source))), "lead")
     if Crowding.PICTURE_IN_SIZING not in crowding:
         yield from picture_blocks(source)
     yield estimated_price_box(source)
@@ -93,9 +90,8 @@ def report_second_page(source: DocumentSource, crowding: Crowding) -> Iterator[B
         yield included
     yield from (Paragraph(note, "small") for note in licence_notes(source, with_amount=False))
     yield from failure_table_blocks(source)
-    design = source.offer.design
-    restore = plain_backup(design).restore
-    if design.outside_backup is not None and design.outside_backup.target == "hosted" and restore is not None:
+    restore = plain_backup(source.offer.design).restore
+    if source.facts.backup.kind == "provider" and restore is not None:
         yield Paragraph(source.formatter.render(restore), "small")
     yield from _other_backups(source)
     yield from case_blocks(source)
@@ -104,20 +100,24 @@ def report_second_page(source: DocumentSource, crowding: Crowding) -> Iterator[B
     yield PageBreak(soft=True)
 
 
-def _describe_design(design: Design) -> Iterator[Text]:
-    if design.blockers:
+def _describe_design(source: DocumentSource) -> Iterator[Text]:
+    design = source.offer.design
+    facts = source.facts
+    if not facts.is_sound:
         yield NO_PROMISE_NOTICE
         return
-    if design.has_nodes:
+    if facts.has_nodes:
         main = design.main.design
-        failure = ServerFailure.of(design)
+        failure = facts.main_site.server_failure
         text = Text("Proxmox VE runs your programs in virtual servers, on {servers}.")
         yield text.filled(servers=Text("{n:physical server|physical servers}", n=design.node_count))
-        event = Text("If one fails at the main site") if design.is_fleet else Text("If a server fails")
+        event = Text("If a server fails")
+        if facts.layout in ("sites", "clusters"):
+            event = Text("If one fails at the main site")
         text = Text("{event}, work stops {duration}.")
         if failure.restarts:
             text = Text("{event}, another takes over, and work stops {duration}.")
-        yield design.recovery.shortfall or text.filled(event=event, duration=failure.duration)
+        yield facts.shortfall or text.filled(event=event, duration=failure.duration)
         if main.quorum.qdevice or main.quorum.tie_breaker:
             yield Text("A further device, the witness, decides who carries on.")
     yield plain_backup(design).fire
@@ -161,8 +161,9 @@ def _choice_table(source: DocumentSource, result: SelfAssessment) -> Table:
 def _choice_facts(choice: DesignChoice, choices: Sequence[DesignChoice]) -> dict[Text, Text | None]:
     design = choice.design
     assert design is not None
-    can_promise = design.has_nodes and not design.blockers and design.recovery.shortfall is None
-    failure = ServerFailure.of(design) if can_promise else None
+    facts = design_facts(design)
+    can_promise = facts.has_nodes and facts.is_sound and facts.shortfall is None
+    failure = facts.main_site.server_failure if can_promise else None
     site_loss = list(filter(None, (describe_site_failure(design), describe_greater_site_loss(choice, choices))))
     notes = list(filter(None, (*choice.price_notes, choice.advice)))
     outage = None

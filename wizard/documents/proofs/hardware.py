@@ -15,6 +15,7 @@ from wizard.model.parts.servers import Server, ServerDrives
 from wizard.model.results.bill import NodeSet, PortSet
 from wizard.model.results.design import Design, Network
 from wizard.model.results.pools import PoolMedium, drive_medium, stated_pools, with_pool_name
+from wizard.model.results.server_failure import tolerated_failures
 from wizard.model.sales.offer import Offer
 from wizard.model.values.text import Text
 
@@ -146,22 +147,6 @@ def memory_proofs(design: Design, nodes: list[NodeSet]) -> Iterator[Proof]:
         key = f"memory/failed/{failures}"
         size = compute.memory_after_failure_bytes
         yield size_proof("memory", "compute", memory, size, scopes=("failed",), kinds=features, key=key)
-
-
-def tolerated_failures(design: Design) -> int:
-    """Return the number of server failures that the design tolerates; for a fleet, at every active site."""
-    if design.per_site:
-        return min(tolerated_failures(site.design) for site in design.active_sites)
-    restarts = design.compute.plans_failure and design.recovery.shortfall is None
-    planned = design.compute.failures_tolerated if restarts else 0
-    storage = design.storage
-    if design.quorum.tie_breaker and planned > (site_copies := storage.copies // 2):
-        return site_copies - 1  # stretch mode needs a copy at each site that still has a node
-    if not storage.is_ceph and (design.rooms or design.racks > 1):
-        return min(planned, 2)  # the restart is checked for a whole room or rack, and for any two nodes
-    # A whole rack or site may fail, but not as many arbitrary servers: each could hold a different copy.
-    pools = (pool for pool in (storage, *storage.pools) if pool.min_size is not None)
-    return min([planned, *(pool.copies - (pool.min_size or 0) for pool in pools)])
 
 
 def storage_proofs(offer: Offer, nodes: list[NodeSet]) -> Iterator[Proof]:

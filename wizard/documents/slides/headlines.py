@@ -8,9 +8,10 @@ from typing import NamedTuple
 
 from wizard.documents.offer.failure_table import FAILURES_TITLE
 from wizard.documents.offer.key_facts import KeyFact
-from wizard.documents.offer.opening import describe_other_vms, describe_system
+from wizard.documents.offer.opening import describe_other_vms
 from wizard.model.inputs.mail_gateways import mail_gateway_vms
 from wizard.model.results.capacity_summary import capacity_title
+from wizard.model.results.deal_facts import DealFacts
 from wizard.model.results.design import Design
 from wizard.model.results.loads import fastest_growth, growth_parameters
 from wizard.model.sales.offer import Offer
@@ -35,45 +36,40 @@ _HIGHEST_LOAD = _CapacityTitles(
 )
 
 
-def requirements_headline(offer: Offer, disk_bytes: int) -> Text:
+def requirements_headline(offer: Offer, facts: DealFacts, disk_bytes: int) -> Text:
     """Return what the design misses, or else what it is for."""
-    vms = offer.assessment.demand.guests
-    if offer.design.blockers:
+    if not facts.is_sound:
         return Text("This design does not work as it stands")
     if offer.design.missed_requirements:
         return Text("This design does not meet all your requirements")
-    if not vms:
+    if not facts.guests.total:
         return Text("Your requirements")
+    text = Text("You run {guests} with {disks:size} of disks")
     if offer.has_assumed_sizes:
-        return Text("We plan for {n:VM|VMs}, with assumed sizes", n=vms)
-    if mail_gateway_vms(offer.project) or any(describe_other_vms(offer)):
-        return Text("We plan for {n:VM|VMs} with {disks:size} of disks", n=vms, disks=disk_bytes)
-    return Text("You run {n:VM|VMs} with {disks:size} of disks", n=vms, disks=disk_bytes)
+        text = Text("We plan for {guests}, with assumed sizes")
+    elif mail_gateway_vms(offer.project) or any(describe_other_vms(offer)):
+        text = Text("We plan for {guests} with {disks:size} of disks")
+    return text.filled(guests=facts.guests.describe(), disks=disk_bytes)
 
 
-def design_headline(offer: Offer) -> Text:
-    """Return what runs the VMs. A design that falls short is only named."""
-    design = offer.design
-    if not design.has_nodes:
+def design_headline(offer: Offer, facts: DealFacts) -> Text:
+    """Return what runs the VMs. Of a design that falls short, it claims nothing."""
+    falls_short = not facts.is_sound or offer.design.missed_requirements
+    if not facts.has_nodes or falls_short or not facts.guests.total:
         return Text("The solution")
-    falls_short = design.blockers or design.missed_requirements
-    if falls_short or not offer.assessment.demand.guests:
-        return Text("{text:title}", text=describe_system(design))
-    nodes = sum(node_set.count for node_set in design.active_nodes)
-    if standby := sum(node_set.count for node_set in design.standby_nodes):
+    if facts.standby_servers:
         text = Text("{n:server runs|servers run} your VMs, and {standby:more stands by|more stand by} at another site")
-        return text.filled(n=nodes, standby=standby)
-    if design.failover_rooms and not design.is_fleet:
-        text = Text("One cluster of {n:node|nodes} spans {sites:site|sites}")
-        return text.filled(n=nodes, sites=design.active_site_count)
-    if design.active_site_count > 1:
+        return text.filled(n=facts.servers, standby=facts.standby_servers)
+    if facts.layout == "rooms":
+        return Text("One cluster of {n:node|nodes} spans {sites:site|sites}", n=facts.servers, sites=facts.site_count)
+    if facts.site_count > 1:
         text = Text("{n:server runs|servers run} your VMs at {sites:site|sites}")
-        return text.filled(n=nodes, sites=design.active_site_count)
-    if nodes == 1:
+        return text.filled(n=facts.servers, sites=facts.site_count)
+    if facts.layout == "server":
         return Text("A single server runs your VMs")
-    if all(cluster.design.storage.kind.startswith("ceph") for cluster in design.clusters):
-        return Text("{n:node with Ceph runs|nodes with Ceph run} your VMs", n=nodes)
-    return Text("{n:server runs|servers run} your VMs", n=nodes)
+    if all(site.cluster.design.storage.is_ceph for site in facts.sites):
+        return Text("{n:node with Ceph runs|nodes with Ceph run} your VMs", n=facts.servers)
+    return Text("{n:server runs|servers run} your VMs", n=facts.servers)
 
 
 def capacity_headline(offer: Offer, cluster: Design, loads: Sequence[Fraction]) -> Text:

@@ -154,10 +154,11 @@ def _requirements(source: DocumentSource) -> Iterator[Topic]:
     render = formatter.render
     parts: list[Part] = [*blocker_notes(source), *missed_requirement_notes(source)]
     vcpus, memory, disks = _allocated_today(offer)
-    vms = offer.assessment.demand.guests
+    guests = source.facts.guests
+    vms = guests.total
     if vms:
         figures = (
-            KeyFigure(render(Text("VMs")), formatter.number(vms)),
+            KeyFigure(render(Text("VMs and containers") if guests.containers else Text("VMs")), formatter.number(vms)),
             KeyFigure(render(Text("vCPUs")), formatter.number(vcpus)),
             KeyFigure(render(Text("Memory")), formatter.size(memory)),
             KeyFigure(render(Text("Disks, as allocated")), formatter.size(disks)),
@@ -175,7 +176,7 @@ def _requirements(source: DocumentSource) -> Iterator[Topic]:
     parts.append(labelled_table(rows, render(BASIS_TITLE)))
     parts += (replace(note, style="small") for note in _paragraph(source, describe_other_vms(offer)))
     notes = tuple(map(render, describe_basis(source)))
-    yield Topic(render(headlines.requirements_headline(offer, disks)), tuple(parts), notes)
+    yield Topic(render(headlines.requirements_headline(offer, source.facts, disks)), tuple(parts), notes)
 
 
 def _capitalised(text: Text) -> Text:
@@ -205,7 +206,7 @@ def _design(source: DocumentSource, facts: Sequence[KeyFact]) -> Iterator[Topic]
         parts.append(labelled_table(rows))
     if parts:
         notes = (*map(source.format_sentence, describe_replacement(offer)), *explain_choice(source))
-        yield Topic(source.formatter.render(headlines.design_headline(offer)), tuple(parts), notes)
+        yield Topic(source.formatter.render(headlines.design_headline(offer, source.facts)), tuple(parts), notes)
 
 
 def _fact_row(source: DocumentSource, fact: KeyFact) -> Row:
@@ -230,7 +231,7 @@ def _cluster_capacity(source: DocumentSource, sites: str, cluster: Design) -> To
     backup = None if offer.design.per_site else backup_row(offer.design)
     shown = [*rows, *filter(None, [backup])]
     loaded = [row for row in shown if row.load is not None] if source.has_workload else []
-    basis = list(describe_basis(source))
+    basis = list(describe_basis(source, with_headroom=not sites))  # It is that of the site with the least.
     if not cluster.storage.specified:
         basis.append(UNSPECIFIED_STORAGE_NOTICE)
     pools = list(storage_charts(source, rows))

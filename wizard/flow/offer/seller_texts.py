@@ -25,7 +25,7 @@ _CHANGES: Final = {
 def introduction_for(offer: Offer, text: str) -> SellerText:
     """Return an introduction that is written for an offer as it is now."""
     # This loads the chapters, which an offer with the standard text does not need.
-    from wizard.documents.offer.proposal import introduction_basis
+    from wizard.documents.offer.introduction_basis import introduction_basis
 
     # The headroom is calculated only for the documents, and follows from the other facts.
     basis = introduction_basis(replace(offer, spare_growth_percent=0), text)

@@ -6,10 +6,10 @@ from collections.abc import Collection, Sequence
 from decimal import Decimal
 
 from wizard.documents.drawings.system.words import describe_drives
-from wizard.documents.offer.server_failure import ServerFailure
 from wizard.model.labels.names import join_texts, join_with_and, lost_time
 from wizard.model.results.design import ClusterDesign, Design
 from wizard.model.results.design_names import cluster_headline
+from wizard.model.results.server_failure import ServerFailure
 from wizard.model.sales.offer import Offer
 from wizard.model.values.money import ZERO
 from wizard.model.values.text import Text

@@ -7,7 +7,7 @@ from dataclasses import dataclass, replace
 from fractions import Fraction
 from typing import Final, Literal
 
-from wizard.documents.offer.server_failure import ServerFailure, describe_local_loss
+from wizard.documents.offer.loss_words import describe_local_loss
 from wizard.engine.hardware_changes.additions import with_failover_nodes
 from wizard.engine.search.ranking import unexplained_deviations
 from wizard.flow.configurator.pin_scope import PinScope, is_users_choice, with_part_reset
@@ -20,7 +20,9 @@ from wizard.model.labels.names import join_texts, join_with_and
 from wizard.model.parts.configuration import allows_node_count
 from wizard.model.parts.topology import REPLICATED_TOPOLOGIES
 from wizard.model.results.change_pricing import Change, ChangePricer, PricedChange
+from wizard.model.results.deal_facts import design_facts
 from wizard.model.results.design import Design
+from wizard.model.results.server_failure import ServerFailure
 from wizard.model.values.durations import approximate_duration
 from wizard.model.values.text import Text
 
@@ -177,7 +179,7 @@ def is_cluster_without_restart(design: Design) -> bool:
 
 def _local_budget_loss(design: Design) -> Text | None:
     """Return the data loss that the budget causes at some sites. A site's own setting does not affect the level."""
-    return describe_local_loss(design) if design.replicates_for_budget else None
+    return describe_local_loss(design_facts(design)) if design.replicates_for_budget else None
 
 
 def asked_failure_level(project: Project, design: Design | None) -> tuple[FailureLevel, bool]:

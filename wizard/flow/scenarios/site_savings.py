@@ -5,12 +5,12 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Final
 
-from wizard.documents.offer.server_failure import describe_lost_work
 from wizard.flow.project.site_layout import SITE_LOSS_PATH, SITE_TARGET_PATHS, main_layout, site_names, with_main_layout
 from wizard.model.inputs.answers import AnswerChanges, get_answer, with_answers
 from wizard.model.inputs.project import Backup, Project
 from wizard.model.results.design import Design
 from wizard.model.results.scenario import Scenario
+from wizard.model.results.server_failure import describe_lost_work
 from wizard.model.results.site_loss import site_failovers
 from wizard.model.values.durations import approximate_duration
 from wizard.model.values.text import ENGLISH, Text

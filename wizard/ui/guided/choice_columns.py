@@ -16,12 +16,12 @@ from wizard.documents.offer.plain_language import (
     describe_site_link,
     describe_standby_switch,
 )
-from wizard.documents.offer.server_failure import ServerFailure
 from wizard.flow.results.changes import rounded_difference
 from wizard.flow.self_assessment.result import SelectableResult, branches_restart, has_branch_choice
 from wizard.model.labels.names import join_texts
 from wizard.model.results.design import Design
 from wizard.model.results.failures import NO_PROMISE_NOTICE
+from wizard.model.results.server_failure import ServerFailure
 from wizard.model.sales.self_assessment import DesignChoice
 from wizard.model.values.text import Text
 from wizard.ui.text.i18n import localise, tr
