@@ -97,7 +97,7 @@ def test_a_crowded_offer_moves_its_lists_before_its_picture():
 def test_the_fullest_first_page_keeps_the_storage_and_moves_the_whole_picture(edition):
     crowded = blocks_of(offer_of(), edition, fits=lambda page: False)
     storage = {
-        "bill": r"Ceph provides [\d.]+.{1,4}TiB of usable storage \([\d.]+.{1,4}TiB raw\)",
+        "bill": r"value='[\d.]+.{1,4}TiB usable', note='The drives hold [\d.]+.{1,4}TiB raw",
         "offer": r"'Capacity', value='[\d.]+.{1,4}TiB usable'",
     }
     assert re.search(storage[edition], repr(first_page(crowded)))

@@ -13,7 +13,7 @@ from tests.support.tender.answers import PROJECT
 from tests.support.tender.fitting import EMPTY, PRESCRIBED, offer_of, write_list
 from tests.support.tutorial import load_prices
 from wizard.cli import main
-from wizard.documents.offer.storage_summary import describe_storage
+from wizard.documents.offer.key_facts import key_facts
 from wizard.documents.proofs.collect import collect_proofs
 from wizard.flow.project.given_hardware import FIRST_HARDWARE, with_stated_standard
 from wizard.flow.sizing import bundled_sizer
@@ -203,7 +203,7 @@ def test_a_bid_without_vms_qualifies_its_figures() -> None:
     assert "Corosync" in labels["quorum"]
     assert {"installed ports/25/SFP28", "installed ports/1/RJ45"} <= labels.keys()
     assert backup_row(offer.design).load is None
-    assert " TB) of usable storage" in str(next(describe_storage(offer.design)))
+    assert str(key_facts(offer)[0].value).endswith(" TB) usable")
     assert any("read-intensive, Samsung PM893" in product.text for product in propose_products(offer, ENGLISH))
 
 

@@ -104,7 +104,7 @@ def test_page_one_names_what_runs_out_first():
     offer = offer_of("small-company-ha")
     first = first_limit(offer.design.runway)
     assert first.resource == "storage"
-    assert f"capacity is sufficient until {first.until:%B %Y}." in pages(offer, "offer")[0]
+    assert f"the storage is sufficient until {first.until:%B %Y}." in pages(offer, "offer")[0]
 
 
 def test_the_stepped_bar_divides_by_the_copies_first_and_ends_at_what_is_available():

@@ -15,7 +15,7 @@ from wizard.documents.input_labels import input_label
 from wizard.documents.offer.document import offer_source
 from wizard.documents.offer.failure_table import WORK_CONTINUES, WORK_STOPS, failure_scenarios
 from wizard.documents.offer.notices import missed_requirement_notes
-from wizard.documents.offer.opening import introduction_blocks
+from wizard.documents.offer.proposal import introduction_blocks
 from wizard.documents.proofs.collect import collect_proofs
 from wizard.flow.offer.services import estimate_service_days
 from wizard.flow.offers import make_offer
@@ -180,8 +180,7 @@ def test_a_remedy_for_one_site_does_not_change_the_others():
 
 
 def test_the_opening_counts_the_vms_that_the_standby_site_lacks():
-    opening = next(introduction_blocks(offer_source(offer_of("partial"), ENGLISH))).text
-    assert "takes over 20 of 30 VMs" in opening
+    assert "takes over 20 of 30 VMs" in repr(list(introduction_blocks(offer_source(offer_of("partial"), ENGLISH))))
 
 
 @pytest.mark.parametrize(("vms", "event"), [(12, "A drive fails"), (200, "A drive or a switch fails")])

@@ -12,9 +12,8 @@ from tests.support.estates import hosts, inventory_of, vm
 from tests.support.importers.imported_projects import draft_project
 from tests.support.property_runs import example_count
 from wizard.cli.summary import build_summary
-from wizard.documents.formatting import Formatter
-from wizard.documents.offer.opening import introduction_blocks
-from wizard.documents.offer.source import DocumentSource
+from wizard.documents.offer.key_facts import key_facts
+from wizard.documents.offer.proposal import describe_replacement
 from wizard.flow.costs.business_case.inputs import month_date
 from wizard.flow.guided.steps import StepId, shown_step
 from wizard.flow.inventory.places import MAIN_PLACE
@@ -57,8 +56,9 @@ def estate(storage="san", vms=12, **server):
 
 
 def page_one(offer):
-    paragraph = next(introduction_blocks(DocumentSource(offer, Formatter(ENGLISH, offer.currency), None, "bill")))
-    return " ".join(paragraph.text.split())
+    """Return what the key facts and the opening of the sizing say about the existing equipment."""
+    notes = [fact.note for fact in reversed(key_facts(offer)) if fact.subject in ("existing", "capacity")]
+    return " ".join(" ".join(map(str, (*describe_replacement(offer), *notes))).split())
 
 
 @pytest.mark.sweep

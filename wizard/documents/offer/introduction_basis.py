@@ -10,10 +10,12 @@ from wizard.documents.offer.key_facts import key_facts
 from wizard.documents.offer.opening import describe_contract_end
 from wizard.documents.offer.proposal import describe_proposal
 from wizard.model.inputs.part_requirements import digest_of
+from wizard.model.results.deal_facts import design_facts
 from wizard.model.sales.offer import Offer
 from wizard.model.values.text import Text
 
 _SERVICE_KEYS: Final = ("service.installation", "service.migration", "service.training")
+_BACKUP_KINDS: Final = ("no-backup", "own-backup", "slow-link")
 
 
 def introduction_basis(offer: Offer, text: str) -> dict[str, str]:
@@ -31,7 +33,10 @@ def introduction_basis(offer: Offer, text: str) -> dict[str, str]:
     basis["services"] = ", ".join(key for key in _SERVICE_KEYS if key in sold)
     by_subject: dict[str, list[Any]] = {}
     facts = key_facts(offer) if design.has_nodes else []
+    has_failover = bool(design_facts(design).failovers)
     for fact in facts:
+        if has_failover and fact.kind in _BACKUP_KINDS:  # Stored introductions lack these beside a failover.
+            continue
         if fact.subject == "vms":  # Stored introductions count the containers as VMs.
             fact = fact._replace(value=Text("{n}", n=offer.assessment.demand.guests))
         # They also lack the name of the site in the capacity's label.
