@@ -4,7 +4,7 @@ import pytest
 from PySide6.QtWidgets import QPushButton
 
 from tests.support.deals import deal_of
-from tests.support.ui.at_offer import open_documents
+from tests.support.ui.at_offer import open_actions, open_documents
 from tests.support.ui.person import Person
 from tests.support.ui.waiting import has_background_work, wait_while
 from wizard.flow.export.revisions import freeze_revision
@@ -132,3 +132,13 @@ def test_a_declined_offer_is_copied_as_a_new_offer(person: Person) -> None:
     person.wait()
     assert (session.path, session.dirty, session.project.revisions) == (None, True, ())
     assert session.project.offer.number != number
+
+
+def test_finalising_waits_for_the_answer_on_a_slow_link(person: Person) -> None:
+    person.session.open(deal_of(12, backup__offsite="hosted", backup__offsite_mbps=3).project, None)
+    person.go(StepId.OFFER)
+    person.wait()
+    assert "Decide on the slow link" in open_actions(person)
+    assert "the link provides only 3 Mbit/s" in person.words()
+    click_button(person, "upgrade-link")
+    assert "Decide on the slow link" not in open_actions(person)

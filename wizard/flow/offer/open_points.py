@@ -6,12 +6,13 @@ from collections.abc import Iterable, Iterator
 from typing import Final, Literal, NamedTuple, get_args
 
 from wizard.documents.offer.editions import DocumentKind
-from wizard.flow.offer.accepted_warnings import unaccepted_findings
+from wizard.flow.offer.accepted_warnings import accept_warning, unaccepted_findings
 from wizard.flow.offer.bid_terms import check_binding_date
 from wizard.flow.offer.send_checks import group_remarks_by_reason
+from wizard.model.inputs.project import Project
 from wizard.model.results.findings import CORRECTED_SERVERS_KEY, Finding
 from wizard.model.sales.offer import Offer, Remark, RemarkKind, RemarkSubject
-from wizard.model.values.text import Text
+from wizard.model.values.text import Language, Text
 
 PointSubject = Literal[
     "customer",
@@ -40,6 +41,7 @@ _ACTIONS: Final[dict[RemarkSubject, tuple[PointSubject, Text]]] = {
     "upgrades": ("upgrades", Text("Reprice an option")),
     "other": ("inputs", Text("Check the requirements")),
 }
+_SLOW_LINK_KEYS: Final = ("offsite.link_share/too-slow", "backup.target/slow-line")
 _IN_OWN_ROW: Final[tuple[RemarkSubject, ...]] = ("subscriptions", "day-rate", "tax")
 _SHOWN_AS_FIELD: Final[tuple[RemarkKind, ...]] = ("vendor-missing", "warranty-missing", "tax-question")
 
@@ -80,6 +82,9 @@ def open_points(offer: Offer) -> Iterator[OpenPoint]:
     if (misfit := unconfirmed_servers(offer)) is not None:
         question = Text("Has your supplier confirmed this hardware? If not, change it on Design.")
         yield OpenPoint("design", Text("Confirm the server"), (misfit.text, question))
+    if slow_links := slow_link_warnings(offer):
+        question = Text("Will the link be upgraded? If not, change the backup on Availability.")
+        yield OpenPoint("design", Text("Decide on the slow link"), (*(link.text for link in slow_links), question))
     if any(map(is_cost_blocker, blockers)):
         yield OpenPoint("prices", CHECK_PRICES)
     doubts = [remark for remark in offer.remarks if remark.kind in ("doubtful-price", "moved-list-price")]
@@ -91,6 +96,20 @@ def unconfirmed_servers(offer: Offer) -> Finding | None:
     """Return the warning on hardware that corrected server data rules out, until the seller has answered it."""
     findings = unaccepted_findings(offer.project.offer, offer.sized.findings)
     return next((finding for finding in findings if finding.key == CORRECTED_SERVERS_KEY), None)
+
+
+def slow_link_warnings(offer: Offer) -> list[Finding]:
+    """Return the warnings that a link is too slow for the offered backup or its copy, until the seller has answered."""
+    causes = [cause for finding in offer.sized.findings for cause in finding.causes if cause.key in _SLOW_LINK_KEYS]
+    return unaccepted_findings(offer.project.offer, causes)
+
+
+def with_link_upgrade_accepted(project: Project, offer: Offer, language: Language) -> Project:
+    """Return the project with the warnings on a slow link accepted, because the customer will upgrade it."""
+    reason = Text("The link will be upgraded before the backups start.").render(language)
+    for warning in slow_link_warnings(offer):
+        project = accept_warning(project, warning, reason)
+    return project
 
 
 def in_row_order(points: Iterable[OpenPoint]) -> tuple[OpenPoint, ...]:

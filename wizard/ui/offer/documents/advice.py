@@ -11,7 +11,13 @@ from PySide6.QtWidgets import QVBoxLayout, QWidget
 
 from wizard.documents.formatting import Formatter
 from wizard.flow.offer.accepted_warnings import accept_warning
-from wizard.flow.offer.open_points import PointSubject, advice_notes, unconfirmed_servers
+from wizard.flow.offer.open_points import (
+    PointSubject,
+    advice_notes,
+    slow_link_warnings,
+    unconfirmed_servers,
+    with_link_upgrade_accepted,
+)
 from wizard.flow.offer.open_questions import with_licence_answer
 from wizard.flow.today.plan import with_open_proposals_accepted
 from wizard.model.imported.vm_proposals import open_proposal_count
@@ -45,7 +51,7 @@ class ElsewhereRow(SubjectRow):
 
 
 class DesignRow(ElsewhereRow):
-    """The design's open points. One click says that the supplier has confirmed a server that our data rules out."""
+    """The design's open points. One click confirms a server that our data rules out, or the upgrade of a slow link."""
 
     def __init__(self, session: Session) -> None:
         super().__init__(session, tr("Design"), "design", tr("Open Design"))
@@ -59,6 +65,10 @@ class DesignRow(ElsewhereRow):
         if misfit is not None:
             confirm = partial(accept_warning, finding=misfit, reason=tr("Confirmed by the supplier."))
             answers.append(project_answer(self.session, "confirm-server", Text("Yes, it is confirmed"), confirm))
+        if state.internal is not None and state.internal.draft and slow_link_warnings(state.internal):
+            language = self.session.services.language(self.session.project.customer.language)
+            upgrade = partial(with_link_upgrade_accepted, offer=state.internal, language=language)
+            answers.append(project_answer(self.session, "upgrade-link", Text("Yes, it will be upgraded"), upgrade))
         self._answers.show_answers(answers)
 
 
