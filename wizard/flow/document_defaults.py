@@ -90,6 +90,7 @@ def export_needs(order: Order, mode: OfferMode, view: OfferView) -> ExportNeeds:
         comparisons=has_decision_pages or has_priced_workbook,
         yearly_costs=has_priced_workbook or lists_expansion or lists_calculations,
         expansion=lists_expansion,
+        all_upgrades=edition == "self-assessment",
     )
 
 

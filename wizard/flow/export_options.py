@@ -91,6 +91,8 @@ class ExportNeeds:
     """These include the next expansion, if it falls within their period."""
     expansion: bool = True
     """The parts of the next expansion."""
+    all_upgrades: bool = False
+    """Whether the upgrades include those that an offer lists only if the seller chose them, as in a self-assessment."""
 
 
 EVERYTHING = ExportNeeds()

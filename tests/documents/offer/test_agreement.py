@@ -43,7 +43,7 @@ def workbook_of(offer):
 def test_unnamed_vms_are_described_and_only_the_other_medium_is_an_extra():
     groups = [servers(30, name=""), servers(4, name="", disk="40 TiB"), servers(1, name="", kind="container")]
     offer = offer_with({"workload.groups": groups}, "topology pin")
-    offer = with_remedies(offer, offer.project, SIZER.size)
+    offer = with_remedies(offer, offer.project, SIZER.size, lists_all=True)
     text = text_of(offer)
     assert "For 4 VMs of 40 TiB" in text
     assert "to shut down): unnamed VMs." in text

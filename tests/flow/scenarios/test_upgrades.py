@@ -131,7 +131,7 @@ def test_an_upgrade_only_adds_and_costs_the_same_in_every_view(seed):
     if seed % 2 == 0:
         deal.answer({"budget.net": round(deal.total * dice.choice([101, 90]) / 100)})
     exported = with_shown_concessions(deal.project, deal.assessment)  # as in the window's documents
-    offer = with_remedies(make_offer(exported, deal.assessment, on=DAY), exported, SIZER.size)
+    offer = with_remedies(make_offer(exported, deal.assessment, on=DAY), exported, SIZER.size, lists_all=True)
     printed = {remedy.key: remedy for remedy in offer.remedies if not remedy.is_alternative}
     before = deal.design
     for key, upgrade in upgrades(deal).items():

@@ -42,7 +42,7 @@ def list_choices(source: DocumentSource) -> list[OfferChoice]:
     remedy_positions: set[str] = set()
     for remedy in offer.remedies:
         choices.append(_remedy_choice(source, remedy))
-        remedy_positions.update(remedy.positions)
+        remedy_positions.update(remedy.positions, remedy.repeated_positions)
     for line in offer.lines:
         is_option = line.priced and line.kind in ("optional", "alternative")
         if is_option and line.position not in remedy_positions:

@@ -82,7 +82,7 @@ def complete_offer(offer: Offer, full_project: Project, size: SizeFunction, need
         return _with_forecast_only(offer)
     if needs.extras:
         with progress_stage(0, 1, total=2):
-            remedied = with_remedies(offer, full_project, size)
+            remedied = with_remedies(offer, full_project, size, lists_all=needs.all_upgrades)
             offer = replace(remedied, schedule=estimate_schedule(offer, full_project))
     with progress_stage(1, 2, total=2):
         offer = _with_expansion_and_costs(offer, full_project, size, needs)

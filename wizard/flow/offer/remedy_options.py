@@ -50,6 +50,20 @@ class RemedyTrial:
     change: PricedChange
     is_firm: bool
     """Whether the added parts can be ordered at their prices."""
+    benefit: Text
+    """The remedy's effect without figures and side effects."""
+    same_hardware: tuple[RemedyKey, ...] = ()
+    """The other remedies that buy exactly the same."""
+
+    @property
+    def has_own_option(self) -> bool:
+        """Whether the seller has made this very remedy an optional item."""
+        return bool(remedy_option_lines(self.before, self.remedy.key))
+
+    @property
+    def option_keys(self) -> tuple[RemedyKey, ...]:
+        """The remedies whose optional item sells this hardware."""
+        return self.remedy.key, *self.same_hardware
 
     @property
     def applied_project(self) -> Project:
@@ -81,19 +95,21 @@ def _amounts_by_base_key(lines: Iterable[OfferLine]) -> defaultdict[str, Decimal
     return amounts
 
 
-def without_remedy_option(project: Project, key: RemedyKey) -> Project:
-    """Return the project without the option of a remedy."""
-    ids = _position_ids(key)
+def without_remedy_option(project: Project, *keys: RemedyKey) -> Project:
+    """Return the project without the options of some remedies."""
+    ids = {position_id for key in keys for position_id in _position_ids(key)}
     others = tuple(position for position in project.offer.positions if position.id not in ids)
     return with_answer(project, "offer.positions", others or None)
 
 
 def with_remedy_option(trial: RemedyTrial, language: Language) -> Project:
-    """Return the project with a remedy as an option at today's price; an edited text stays."""
+    """Return the project with a remedy as an option at today's price; an edited text stays.
+
+    It takes the place of any other option for the same hardware.
+    """
     project = trial.before.project
-    key = trial.remedy.key
     earlier = {position.id: position for position in project.offer.positions}
-    positions = list(without_remedy_option(project, key).offer.positions)
+    positions = list(without_remedy_option(project, *trial.option_keys).offer.positions)
     for position in _option_positions(trial, language):
         if position.id in earlier:
             position = _repriced(earlier[position.id], position)

@@ -42,6 +42,7 @@ from wizard.model.values.text import Text
 from wizard.model.values.units import ceil_exact
 
 _FEW_SITES = 15
+_SATA_RULE = "choice.sata_osds"
 
 
 @dataclass(frozen=True, slots=True)
@@ -132,7 +133,12 @@ def _change_server_model(project: Project, _design: Design) -> AnswerChanges:
 
 
 def _choose_nvme(_project: Project, design: Design) -> AnswerChanges | None:
-    return None if design.is_fleet or design.keeps_servers else {"preferences.drive_kind": "nvme"}
+    if design.is_fleet or design.keeps_servers:
+        return None
+    # No application runs at a standby site, so faster drives there speed up nothing.
+    active = [cluster.design for cluster in design.clusters if cluster.role != "standby"]
+    causes = [cause for cluster in active for finding in cluster.findings for cause in finding.causes]
+    return {"preferences.drive_kind": "nvme"} if any(cause.rule == _SATA_RULE for cause in causes) else None
 
 
 def _specify_medium(medium: StorageMedium, project: Project, design: Design) -> AnswerChanges | None:
@@ -281,7 +287,7 @@ REMEDY_RULES = (
         for_advice=True,
     ),
     _remedy(
-        ("choice.sata_osds",),
+        (_SATA_RULE,),
         Purchase(
             "nvme",
             Text("NVMe drives"),

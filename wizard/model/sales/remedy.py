@@ -51,6 +51,8 @@ class Remedy:
     """Numbers of the optional positions for the remedy; without them it cannot be ordered from this offer."""
     is_alternative: bool = False
     """Whether it replaces offered servers or lowers the total or the storage, instead of only adding."""
+    repeated_positions: tuple[str, ...] = ()
+    """Numbers of further optional positions that a stored project has for the same hardware."""
 
 
 @dataclass(frozen=True, slots=True)

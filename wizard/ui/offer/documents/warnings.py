@@ -113,7 +113,7 @@ class RemedyRow(QWidget):
 
     def _on_toggle_option(self) -> None:
         if self._trial.remedy.positions:
-            self._apply_project(without_remedy_option(self._session.project, self._trial.remedy.key))
+            self._apply_project(without_remedy_option(self._session.project, *self._trial.option_keys))
         else:
             self._add_as_option()
 
