@@ -22,7 +22,7 @@ from wizard.model.labels.names import join_texts
 def test_an_addition_has_no_jargon(purchase):
     design = deal_of(8).design
     titles = (purchase.title, further_node_title(design, design))
-    text = join_texts((*titles, purchase.effect, describe_other_nodes(design, design)))
+    text = join_texts((*titles, purchase.effect, describe_other_nodes(design)))
     assert not re.search("node|Ceph|redundancy", str(in_everyday_words(text)))
 
 

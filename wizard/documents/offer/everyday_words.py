@@ -34,6 +34,9 @@ _EVERYDAY_WORDING: Final = {
     Text("With {gbps} Gbit/s, a rebuild takes about {new:minutes} instead of {old:minutes}."): Text(
         "With {gbps} Gbit/s, lost copies are replaced in about {new:minutes} instead of {old:minutes}."
     ),
+    Text("The reserve then covers {n:failed node|failed nodes} instead of {before}."): Text(
+        "Work then goes on with {n:failed server|failed servers} instead of {before}."
+    ),
     Text("Nodes"): Text("Servers"),
     Text("Node {n}"): Text("Server {n}"),
     Text("One node"): Text("One server"),

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from fractions import Fraction
 from typing import Final
 
@@ -12,6 +12,7 @@ from wizard.model.labels.names import lost_time
 from wizard.model.results.backup_coverage import describe_vms_without_backup
 from wizard.model.results.deal_facts import DealFacts, severity_of
 from wizard.model.results.design import SiteDesign
+from wizard.model.results.pools import describe_room, lowers_storage
 from wizard.model.results.server_failure import ServerFailure
 from wizard.model.results.site_facts import LossOutcome, SiteFacts, SiteLoss
 from wizard.model.values.durations import approximate_duration
@@ -43,7 +44,7 @@ def describe_worse_facts(before: DealFacts, after: DealFacts) -> list[Text]:
         if len(clusters) < len(pairs):
             event = Text("{event} ({where})", event=event, where=at_any_cluster(clusters))
         texts.append(text.filled(event=event))
-    return [*texts, *_worse_protection(before, after), *_worse_limit(before, after)]
+    return [*texts, *_worse_protection(before, after), *_less_storage(pairs), *_worse_limit(before, after)]
 
 
 def _matching_sites(before: DealFacts, after: DealFacts) -> Iterator[tuple[SiteFacts, SiteFacts]]:
@@ -68,7 +69,8 @@ def _worse_server_failure(old: ServerFailure, new: ServerFailure) -> Iterator[Te
 
 
 def _worse_site_loss(old: SiteLoss, new: SiteLoss) -> Iterator[Text]:
-    if old.outcome != new.outcome and severity_of(new) > severity_of(old):
+    # The customer's own backup is not assessed, and stays beside a new one.
+    if old.outcome not in (new.outcome, "unchecked") and severity_of(new) > severity_of(old):
         yield _WORSE_OUTCOMES[new.outcome]
     yield from _greater_loss(old.lost_minutes, new.lost_minutes)
     yield from _longer_outage(old.recovery_minutes, new.recovery_minutes)
@@ -113,6 +115,19 @@ def _worse_protection(before: DealFacts, after: DealFacts) -> Iterator[Text]:
         yield Text("An attacker could delete the backups too.")
     if old.is_sold and new.vms_left_out > old.vms_left_out:
         yield from filter(None, [describe_vms_without_backup(new.vms_left_out)])
+
+
+def _less_storage(pairs: Sequence[tuple[SiteFacts, SiteFacts]]) -> Iterator[Text]:
+    for old_site, new_site in pairs:
+        old = old_site.cluster.design.storage
+        new = new_site.cluster.design.storage
+        if not lowers_storage(old, new):
+            continue
+        text = Text("Usable storage is then {new} instead of {old}.")
+        if len(pairs) > 1:
+            where = at_any_cluster([new_site.cluster])
+            text = Text("Usable storage {where} is then {new} instead of {old}.", where=where)
+        yield text.filled(old=describe_room(old), new=describe_room(new))
 
 
 def _worse_limit(before: DealFacts, after: DealFacts) -> Iterator[Text]:

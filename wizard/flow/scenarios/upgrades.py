@@ -16,7 +16,7 @@ from wizard.engine.hardware_changes.additions import (
 )
 from wizard.flow.project.stored_hardware import relaxed_rules
 from wizard.flow.results.outcome import count_new_switches, main_site_design
-from wizard.flow.scenarios.purchases import Purchase, keeps_nodes, lowers_storage, replaces_hardware
+from wizard.flow.scenarios.purchases import Purchase, keeps_nodes, replaces_hardware
 from wizard.model.inputs.answers import AnswerChanges
 from wizard.model.inputs.design_parts import DesignPart
 from wizard.model.inputs.project import Project
@@ -24,7 +24,6 @@ from wizard.model.labels.names import join_with_and
 from wizard.model.parts.topology import Topology
 from wizard.model.results.bill import NodeSet
 from wizard.model.results.design import ClusterDesign, Design
-from wizard.model.results.pools import describe_room
 from wizard.model.values.text import Text
 
 _MESH_NODES = 3
@@ -144,15 +143,10 @@ def further_node_title(before: Design, after: Design) -> Text:
     return Text("{node}, with switches", node=title) if gains_switches else title
 
 
-def describe_other_nodes(before: Design, after: Design) -> Text:
-    """Say what the nodes of an alternative have, and if its usable storage is smaller."""
-    main = main_site_design(after)
-    text = describe_new_nodes(after) or _describe_nodes(Text("Each node then has {parts}."), main.cluster_nodes[0])
-    old_storage = main_site_design(before).storage
-    if not lowers_storage(old_storage, main.storage):
-        return text
-    change = Text("{nodes} Usable storage is then {new} instead of {old}.")
-    return change.filled(nodes=text, old=describe_room(old_storage), new=describe_room(main.storage))
+def describe_other_nodes(design: Design) -> Text:
+    """Say what the nodes of an alternative have."""
+    nodes = main_site_design(design).cluster_nodes[0]
+    return describe_new_nodes(design) or _describe_nodes(Text("Each node then has {parts}."), nodes)
 
 
 def describe_new_nodes(design: Design) -> Text | None:

@@ -206,3 +206,14 @@ def describe_ceph_settings(storage: Storage) -> Text | None:
         deviation=storage.upmap_max_deviation,
         fill=storage.nearfull_ratio,
     )
+
+
+def lowers_storage(before: Storage, after: Storage) -> bool:
+    """Return whether a pool has less usable capacity than before, as far as the printed sizes show."""
+    usable = {pool.medium: pool.usable_bytes for pool in pool_sizes(after)}
+    return any(_prints_smaller(usable.get(pool.medium, 0), pool.usable_bytes) for pool in pool_sizes(before))
+
+
+def _prints_smaller(size: int, other: int) -> bool:
+    printed = Text("{size:size}")
+    return size < other and str(printed.filled(size=size)) != str(printed.filled(size=other))

@@ -139,7 +139,7 @@ def _restore_of(cluster: ClusterDesign, backup: BackupFacts, has_backup_server: 
         # Its backups are at another site anyway. A single server loses as much as in any other failure.
         has_reserve = cluster.design.compute.plans_failure
         own_loss = None if has_reserve else cluster.design.recovery.rpo_minutes or None
-        return SiteLoss("restore", backup.lost_minutes or own_loss)
+        return SiteLoss("restore", own_loss or backup.lost_minutes)
     return loss_without_failover(backup)
 
 

@@ -1,6 +1,7 @@
 """Durations, rounded as a person would say them."""
 
 from fractions import Fraction
+from math import floor
 from typing import NamedTuple
 
 from wizard.model.values.text import Text
@@ -43,7 +44,7 @@ def approximate_period(minutes: Fraction | int) -> Text:
 def _describe(minutes: Fraction | int, wording: _Wording) -> Text:
     if minutes >= _MIN_DAYS_TO_ROUND * MINUTES_PER_DAY:
         return wording.days.filled(n=round(Fraction(minutes) / MINUTES_PER_DAY))
-    hours = round(Fraction(minutes) / MINUTES_PER_HOUR)
+    hours = floor(Fraction(minutes) / MINUTES_PER_HOUR + Fraction(1, 2))  # Two and a half hours are not “about 2”.
     if hours * MINUTES_PER_HOUR == MINUTES_PER_DAY:
         return wording.one_day
     if minutes > _MAX_EXACT_MINUTES:

@@ -1,0 +1,180 @@
+"""Page 1, the failure table, the scope and the picture say what the record of facts holds."""
+
+from dataclasses import replace
+
+import pytest
+
+from tests.support.days import DAY
+from tests.support.deals import Deal, deal_of, vm_groups
+from tests.support.documents.example_documents import document_texts
+from wizard.documents.offer.document import offer_document
+from wizard.documents.offer.fact_changes import describe_worse_facts
+from wizard.documents.offer.failure_table import failure_scenarios
+from wizard.documents.offer.key_facts import key_facts
+from wizard.flow.offer.position_edits import replace_offer_lists
+from wizard.flow.offer.seller_texts import introduction_for
+from wizard.flow.offers import make_offer
+from wizard.model.inputs.offer_terms import OwnPosition
+from wizard.model.inputs.project import Project
+from wizard.model.sales.offer_facts import offer_facts
+from wizard.model.values.text import ENGLISH
+
+pytestmark = pytest.mark.slow
+STANDBY = {"name": "Depot", "role": "standby"}
+SHOPS = {"name": "Shop", "role": "branch", "count": 3, "ha": False}
+
+
+def plain(text):
+    return " ".join(str(text).split())
+
+
+def deal_with_sites(*further, test_vm=False, **sections):
+    office, tills, test = vm_groups((12, 4, 16, 100), (2, 2, 4, 50), (1, 2, 4, 50))
+    groups = [office, {**test, "standby": False}] if test_vm else [office]
+    if SHOPS in further:
+        groups.append({**tills, "site": "Shop", "standby": False})
+    data = {"format": "rackwright-project/1", "sites": [{"name": "Office"}, *further], "workload": {"groups": groups}}
+    return Deal(Project.model_validate({**data, **sections}))
+
+
+def facts_of(deal):
+    return {plain(fact.label): plain(f"{fact.value}. {fact.note}") for fact in key_facts(deal.offer)}
+
+
+def failures_of(deal):
+    return {plain(row.event): plain(" ".join(map(str, row.consequences))) for row in failure_scenarios(deal.offer)}
+
+
+def printed(deal, edition="offer"):
+    document = offer_document(make_offer(deal.project, deal.assessment, on=DAY), ENGLISH, edition=edition)
+    return plain(" ".join(document_texts(document)) + repr(document.blocks).replace("\\xa0", " "))
+
+
+@pytest.mark.parametrize("test_vm", [False, True])
+def test_a_branch_is_not_promised_the_failover_of_the_main_site(test_vm):
+    deal = deal_with_sites(STANDBY, SHOPS, test_vm=test_vm)
+    assert "If a site fails" not in facts_of(deal)
+    assert "The VMs of the branches have no such failover." in facts_of(deal)["If the main site fails"]
+    failures = failures_of(deal)
+    assert "A whole site fails" not in failures
+    assert ("takes over 12 of 19 VMs" in failures["The main site fails"]) == test_vm
+    assert (
+        failures["A branch is lost"] == "You restore its backup to a new server. Up to 24 hours of changes may be lost."
+    )
+
+
+def test_the_record_has_each_site_with_its_guests_and_servers():
+    office, shop = offer_facts(deal_with_sites(STANDBY, SHOPS).offer).sites
+    assert (office.guests.total, office.site_loss.outcome, office.has_backup_server) == (12, "manual", True)
+    assert (shop.guests.total, shop.new_servers, shop.reused_servers, shop.is_branch) == (6, 3, 0, True)
+    assert (shop.site_loss.outcome, shop.has_backup_server, shop.server_failure.has_reserve) == (
+        "restore",
+        False,
+        False,
+    )
+
+
+@pytest.mark.parametrize("edition", ["offer", "bill", "annex"])
+def test_a_missing_backup_is_a_key_fact_beside_a_standby_site(edition):
+    deal = deal_with_sites(STANDBY, backup={"wanted": False})
+    assert facts_of(deal)["Backup"] == "Not included. Lost data cannot be restored."
+    assert "Lost data cannot be restored." in printed(deal, edition)
+
+
+def test_a_copy_over_a_slow_link_is_not_called_missing():
+    deal = deal_of(12, backup__offsite="hosted", backup__offsite_mbps=1)
+    needed = deal.design.backup.offsite_copy.mbps_needed
+    sentence = f"The off-site copy needs {needed} Mbit/s; you have 1 Mbit/s."
+    assert facts_of(deal)["Off-site backup"] == f"Needs a faster link. {sentence}"
+    assert failures_of(deal)["Fire or theft"].startswith(sentence)
+    assert "No off-site" not in printed(deal)
+    assert "to be taken off site" not in printed(deal)
+
+
+def test_containers_are_counted_apart_and_an_introduction_stays_current():
+    deal = deal_of(8)
+    vms, containers = vm_groups((8, 2, 8, 100), (20, 1, 2, 20))
+    as_vms = introduction_for(deal.answer({"workload.groups": [vms, containers]}).offer, "Hello")
+    deal.answer({"workload.groups": [vms, {**containers, "kind": "container"}]})
+    assert facts_of(deal)["Workload"].startswith("8 VMs and 20 containers.")
+    assert "sized for 8 VMs and 20 containers" in printed(deal)
+    assert introduction_for(deal.offer, "Hello").written_for["vms"] == as_vms.written_for["vms"]
+
+
+def test_the_date_names_the_resource_that_runs_out():
+    deal = deal_of(8, workload__growth_percent_per_year=10).answer({"workload.groups": vm_groups((8, 1, 48, 10))})
+    assert "the memory is sufficient until" in facts_of(deal)["Capacity"]
+
+
+def test_single_servers_are_no_cluster_and_need_no_two_switches():
+    deal = deal_with_sites(SHOPS, availability={"ha": False})
+    assert "Every site has" in plain(key_facts(replace(deal.offer, spare_growth_percent=20))[1].note)
+    assert "Capacity at Office" in facts_of(deal)
+    text = printed(deal)
+    assert "Datacenter Manager runs in a VM at Office" in text
+    assert "2 ports in a bond" in text
+    assert "two switches" not in text
+
+
+def test_a_copy_at_a_named_site_is_not_just_off_site():
+    assert "Backups, with a copy at Depot" in printed(deal_with_sites(STANDBY))
+
+
+def test_the_bill_states_the_ports_that_reused_servers_need():
+    server = {"count": 3, "cores": 32, "memory": "512 GiB"}
+    deal = deal_of(20, existing__servers=[server], existing__hypervisor="vmware", existing__keep_nodes=True)
+    assert "Gbit/s required" in printed(deal, "bill")
+    assert "Network ports" not in printed(deal)
+    assert "Capacity outlook without changes" not in printed(deal)
+
+
+@pytest.mark.parametrize(
+    ("text", "group", "excluded", "not_excluded"),
+    [
+        ("Installation", "services", "The migration of your VMs", "'Installation, and"),
+        ("Umzug der VMs", "services", "'Installation'", "migration of your VMs"),
+        ("Professional services", "services", "'Training'", "migration of your VMs"),
+        ("Freight", "other", "The rack, power distribution", "(see optional items)"),
+        ("Rack, 42 U", "other", "'Training'", "The rack, power distribution"),
+    ],
+)
+def test_an_item_ends_only_its_own_exclusion(text, group, excluded, not_excluded):
+    deal = deal_of(8)
+    item = OwnPosition(id="own.1", text=text, group=group, quantity=1, unit_net="900.00")
+    page = printed(deal.apply(replace_offer_lists(deal.project, positions=(item,))))
+    assert excluded in page
+    assert not_excluded not in page
+
+
+def test_the_risks_stand_before_the_next_step():
+    blocks = offer_document(deal_of(8, backup__tape=True).offer, ENGLISH, edition="offer").blocks
+    anchors = [block.anchor for block in blocks if hasattr(block, "anchor")]
+    assert anchors[anchors.index("findings") + 1] == "order"
+
+
+def worse(before, after):
+    return [plain(text) for text in describe_worse_facts(offer_facts(before.offer), offer_facts(after.offer))]
+
+
+def test_a_slower_standby_site_names_its_data_loss_and_its_time():
+    mirrored = deal_with_sites(STANDBY, availability={"site_rpo_minutes": 30})
+    restored = deal_with_sites(STANDBY, availability={"site_rpo_minutes": 2400})
+    loss, time = [text for text in worse(mirrored, restored) if text.startswith("If a site fails")]
+    assert loss.endswith("hours of changes may then be lost, instead of 30 minutes.")
+    assert "the VMs then run again after about" in time
+    assert not any(text.startswith("If a site fails") for text in worse(restored, mirrored))
+
+
+def test_replication_and_a_single_server_name_what_they_give_up():
+    lossless = deal_of(20, backup__offsite="one-way")
+    assert worse(lossless, lossless) == []
+    replicated = worse(lossless, deal_of(20, availability__rpo_minutes=15))
+    assert "If a server fails, up to 15 minutes of changes may then be lost, instead of none." in replicated
+    assert "If a site fails, both data and backups are then lost." in replicated
+    assert "If a server fails, its VMs are then down until the repair." in worse(
+        lossless, deal_of(20, availability__ha=False)
+    )
+
+
+def test_an_off_site_copy_makes_nothing_worse_for_a_branch():
+    assert worse(deal_with_sites(SHOPS), deal_with_sites(SHOPS, backup={"offsite": "hosted"})) == []
