@@ -1,4 +1,4 @@
-"""Every output states the same deviations from the design standard."""
+"""Every output states the deviations from the design standard in the same words."""
 
 import re
 
@@ -28,7 +28,7 @@ def test_pdf_workbook_and_terminal_state_the_same_deviations(tmp_path, capsys, e
     arguments = [str(path), "--on", DAY.isoformat(), "--language", "en"]
     assert main(["size", *arguments]) == 0
     lines = [line.strip() for line in capsys.readouterr().out.splitlines()]
-    assert main(["quote", *arguments, "--out", str(tmp_path), "--document", edition]) == 0
+    assert main(["quote", *arguments, "--out", str(tmp_path), "--document", edition, "--view", "internal"]) == 0
     assert main(["quote", *arguments, "--out", str(tmp_path), "--document", "annex", "--formats", "xlsx"]) == 0
     rows = openpyxl.load_workbook(next(tmp_path.glob("*annex.xlsx")))["Assumptions"].iter_rows(values_only=True)
     pdf = without_spaces(pdf_text(next(tmp_path.glob("*.pdf")).read_bytes()))

@@ -104,8 +104,10 @@ def _describe_replacing(project: Project, verdict: ExistingAssessment | None, on
         one = Text("Your server has {capacity}, but is {why}, so we replace it.")
         several = Text("Your {n:server|servers} have {capacity}, but are {why}, so we replace them.")
     elif capacity:
-        one = Text("Your server has {capacity}, but we plan with new hardware.")
-        several = Text("Your {n:server|servers} have {capacity}, but we plan with new hardware.")
+        one = Text("We plan with new hardware; your server has {capacity} and could be reused instead.")
+        several = Text(
+            "We plan with new hardware; your {n:server|servers} have {capacity} and could be reused instead."
+        )
     elif reasons:
         one = Text("Your server is {why}, so we replace it.")
         several = Text("Your {n:server|servers} are {why}, so we replace them.")

@@ -263,7 +263,7 @@ def test_libreoffice_follows_the_number_of_servers(tmp_path):
     edited = EditedWorkbook(workbook(offer, ENGLISH), lambda book: book["Bill"].cell(row, 5, 3), tmp_path)
     expected = with_one_more_server(deal(), block)
     assert tuple(edited.named(name) for name in TOTAL_CELL_NAMES) == offer_totals(expected)
-    assert edited.label("Summary", "Nodes, one-off") == expected.groups[0].once_net
+    assert edited.label("Summary", "One-off, net") == expected.once_net
     undiscounted = sum(line.net for line in expected.lines if line.counted and line.per == "once")
     assert edited.label("Order list", "Total before discounts on sums", "H") == undiscounted
     assert all("no longer applies" in edited.values[sheet][cell] for sheet, cell in WARNING_CELLS)

@@ -35,7 +35,7 @@ def summary_amounts(content: bytes) -> dict[str, Decimal]:
 
 
 def expected_sums(offer: Offer) -> dict[str, Decimal]:
-    sums = {
+    return {
         "One-off, net": offer.once_net,
         "Per year, net": offer.per_year_net,
         "Total over 3 years, net": offer.total_net,
@@ -44,13 +44,6 @@ def expected_sums(offer: Offer) -> dict[str, Decimal]:
         "Budget, net": Decimal("150000.00"),
         "Budget minus total, net": Decimal("150000.00") - offer.total_net,
     }
-    for group in offer.groups:
-        title = f"{group.number}  {group.key.capitalize()}"
-        if group.once_net:
-            sums[f"{title}, one-off"] = group.once_net
-        if group.per_year_net:
-            sums[f"{title}, per year"] = group.per_year_net
-    return sums
 
 
 def test_cached_values_match_the_offer() -> None:

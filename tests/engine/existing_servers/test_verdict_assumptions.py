@@ -21,7 +21,7 @@ SHARED = {"topology": "cluster-shared", "storage": [{**NAS, "redundant": True}]}
     [
         ({}, CEPH, vm_group(), None),
         ({}, SHARED, vm_group(), None),
-        ({}, {"switch_gbps": 25}, vm_group(), "the topology is “Hyper-converged Ceph”"),
+        ({}, {"switch_gbps": 25}, vm_group(), "the servers store the VMs in Ceph"),
         ({}, {"topology": "hci-ceph"}, vm_group(), "the network runs at 10 Gbit/s or faster"),
         ({"ports": []}, CEPH, vm_group(), "the network runs at 10 Gbit/s"),
         ({"drives": flash_drives(kind=None)}, CEPH, vm_group(), "the drives are as assumed"),

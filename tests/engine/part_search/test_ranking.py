@@ -81,7 +81,7 @@ LARGER_UPS = (with_ups(make_offer(CEPH, 130), 30), with_ups(make_offer(MESH, 120
 TWO_OFFERS = (make_offer(MESH, 200), make_offer(CEPH, 100))
 MANUAL_FAILOVER = (
     "No topology survives the loss of a site automatically. This one comes closest: the VMs are started manually "
-    "at another site. The reasons for excluding a stretch cluster show what is missing."
+    "at another site."
 )
 
 CASES = [
@@ -153,11 +153,12 @@ def test_every_recommendation_text_has_a_test_case():
     tested_above = ("Also needs", "Not every VM", "Our choice")
     about_storage = ("The existing storage", "The specified topology does")  # test_what_yields.py
     without_ha = ("Without HA",)  # test_recovery.py
+    for_customer = ("If a site is lost, no other",)  # documents/offer/test_readers_of_notes.py
     without_model = ("The catalogue has no {maker}",)  # test_manufacturer.py
     templates = [
         text
         for text in sentence_templates(recommendation)
-        if not text.startswith(tested_above + about_storage + without_ha + without_model)
+        if not text.startswith(tested_above + about_storage + without_ha + for_customer + without_model)
     ]
     sentences = [part for *_, sentence in CASES for part in sentence.split("Its reason.")]
     assert uncovered_templates(templates, [sentence.strip() for sentence in sentences]) == []

@@ -69,6 +69,10 @@ def check_printed_table(table):
                 printed = interval(value, column.places)
                 if column.resource != "cores":  # sizes are rounded down
                     printed = number(value), number(value) + Fraction(1, 10**column.places)
+                if column.resource == "memory" and "available" in results:  # the demand is rounded up if it fits
+                    step = Fraction(1, 10**column.places)
+                    is_capped = number(value) == results["available"][0]
+                    printed = number(value) - step, number(value) + (step if is_capped else 0)
                 expected = _expected(operation, above, operand_places)
                 if expected is None:
                     expected = printed if key in ("installed", "today") else above

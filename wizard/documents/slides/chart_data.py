@@ -7,7 +7,7 @@ from decimal import Decimal
 
 from wizard.documents.blocks import Table, format_cell
 from wizard.documents.offer.business_case import MOVING, STAYING
-from wizard.documents.offer.capacity_summary import pools_with_raw_capacity, step_rows
+from wizard.documents.offer.capacity_summary import has_several_pools, pools_with_deductions, step_rows
 from wizard.documents.offer.cost_chart import cost_breakdown, cost_breakdown_title
 from wizard.documents.offer.source import DocumentSource
 from wizard.documents.slides.deck import Chart, Series
@@ -40,11 +40,10 @@ def utilisation_chart(source: DocumentSource, rows: Sequence[CapacityRow]) -> Ch
 
 def storage_charts(source: DocumentSource, rows: Sequence[CapacityRow]) -> Iterator[Chart]:
     """Yield the way from raw to usable storage for each pool."""
-    pools = pools_with_raw_capacity(rows)
-    for pool in pools:
+    for pool in pools_with_deductions(rows):
         steps = step_rows(source, pool)
         title = Text("From raw to usable: what remains after each step")
-        if len(pools) > 1:
+        if has_several_pools(rows):
             title = Text("{site}: {reason}", site=pool.title, reason=title)
         values = tuple(round(float(step.value / TIB), 2) for step, _ in steps)
         series = Series("TiB", values, tuple(str(row.cells[2]) for _, row in steps), pale_bars=len(steps) - 1)

@@ -25,11 +25,10 @@ from wizard.documents.offer.editions import (
     shows_amounts,
 )
 from wizard.documents.offer.option_comparison import COMPARISON_TITLE
+from wizard.documents.offer.shown_offer import shown_offer
 from wizard.documents.offer.source import DocumentSource
-from wizard.documents.offer.supplier_request import supplier_request
 from wizard.documents.offer.titles import format_document_name
 from wizard.documents.offer.work_scope import VM_SHEET_TITLE
-from wizard.documents.package_price import apply_package_price
 from wizard.documents.progress import ProgressCallback, StagedProgress
 from wizard.documents.workbook.backup import write_backup_sheet, write_replication_sheet
 from wizard.documents.workbook.bill import BillReferences, write_bill_sheet
@@ -80,7 +79,7 @@ def create_workbook(
     palette: Mapping[ColourRole, str] = PALETTE,
 ) -> WorkbookWriter:
     """Return the writer of an empty workbook with the offer's properties."""
-    offer = supplier_request(offer, language) if edition == "request" else apply_package_price(offer)
+    offer = shown_offer(offer, language, edition)
     if offer.mode == "tender" and offer.view == "customer":
         # A bid has one total, and says nothing about today's costs.
         offer = replace(offer, costs=None, expansion=None)
@@ -135,7 +134,7 @@ def workbook(
         bill_refs = _write_bill_sheets(book)
         write_summary_sheet(_add_summary_sheet(book), book, bill_refs, ())
         write_sizing_sheet(book)
-        write_prerequisites_sheet(book)
+        write_prerequisites_sheet(book, is_brief=True)
     elif book.source.shows_amounts:
         shows_all = edition in ("annex", "complete")
         _write_offer_sheets(book, shows_all=shows_all, lists_vms=has_vm_table(edition, chapters))
@@ -212,7 +211,7 @@ def _write_offer_sheets(book: WorkbookWriter, *, shows_all: bool, lists_vms: boo
 def _write_technical_sheets(book: WorkbookWriter, *, with_unnamed: bool) -> None:
     """Write the sheets without amounts; ``with_unnamed`` includes those that have no named cell."""
     write_sizing_sheet(book)
-    write_prerequisites_sheet(book)
+    write_prerequisites_sheet(book, is_brief=not with_unnamed)
     write_capacity_sheet(book)
     write_network_sheets(book)
     write_backup_sheet(book)

@@ -2,23 +2,20 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from datetime import date
 from decimal import Decimal
 from typing import Any
 
 from wizard.documents.blocks import Cell
 from wizard.documents.drawings.scene import PALETTE
-from wizard.documents.drawings.system.contents import read_clusters
-from wizard.documents.drawings.system.picture import describe_design
-from wizard.documents.offer.bill import group_title
-from wizard.documents.offer.existing_servers import describe_existing_verdict
+from wizard.documents.offer.key_facts import key_facts
 from wizard.documents.offer.licences import LICENCES_TITLE, itemised_licences, licence_total_label
+from wizard.documents.offer.opening import describe_system, describe_without_nodes
 from wizard.documents.offer.parties import sender_lines
 from wizard.documents.offer.price import describe_status, example_price_notes, licence_notes
 from wizard.documents.offer.titles import format_contact
 from wizard.documents.workbook.bill import BillReferences, gross_total_label, net_total_label
-from wizard.documents.workbook.bill_columns import BillColumn
 from wizard.documents.workbook.server_blocks import write_changed_servers_warning
 from wizard.documents.workbook.writer import (
     INPUT_STYLE,
@@ -69,21 +66,32 @@ def _summary_facts(book: WorkbookWriter) -> list[tuple[Text, str]]:
     if offer.contact.said:
         facts.append((Text("Your contact"), format_contact(source)))
     validity_label = Text("Binding until") if source.is_bid else Text("Valid until")
-    topology_label = Text("Offered solution") if offer.design.keeps_servers else Text("Topology")
     facts += [
         (Text("Offer number"), offer.number),
         (Text("Revision"), book.render(offer.revision_label)),
         (Text("Date"), source.format_date(offer.date)),
         (validity_label, source.format_validity()),
-        (topology_label, source.topology_title()),
     ]
-    if offer.design.has_nodes:
-        facts.append((Text("System"), describe_design(offer.design, source.formatter, read_clusters(offer.design, {}))))
-    facts += [(Text("Existing servers"), verdict) for verdict in describe_existing_verdict(source)]
+    facts += _system_facts(book)
     facts += [(title, text) for title, text in _reference_and_terms(offer) if text]
     facts.append((Text("Prices"), " ".join(example_price_notes(source))))
     facts += [(Text("Licences"), note) for note in licence_notes(source)]
     return [(label, text) for label, text in facts if text]
+
+
+def _system_facts(book: WorkbookWriter) -> Iterator[tuple[Text, str]]:
+    """Yield the system, and the key facts of the offer's first page."""
+    offer = book.source.offer
+    if not offer.design.has_nodes:
+        yield Text("System"), " ".join(map(book.render, describe_without_nodes(offer)))
+        return
+    sentences = [Text("The solution is based on {system}.", system=describe_system(offer.design))]
+    if standby := sum(nodes.count for nodes in offer.design.standby_nodes):
+        sentences.append(Text("{n:more server stands by|more servers stand by} at another site.", n=standby))
+    yield Text("System"), " ".join(map(book.render, sentences))
+    for fact in key_facts(offer):
+        lines = (book.render(fact.value), book.render(fact.note))
+        yield fact.label, "\n".join(filter(None, lines))
 
 
 def _write_licences(sheet: Worksheet, book: WorkbookWriter, row: int) -> int:
@@ -126,57 +134,7 @@ def _write_summary_totals(sheet: Worksheet, book: WorkbookWriter, bill_refs: Bil
     amount_title = Text("Amount ({currency})", currency=book.source.formatter.currency)
     book.write_text(sheet, row, 0, book.render(Text("Total")), book.header_format())
     book.write_text(sheet, row, 1, book.render(amount_title), book.header_format(right=True))
-    row = _write_group_subtotals(sheet, book, bill_refs, row + 1)
-    row = _write_discounts(sheet, book, bill_refs, row)
-    return _write_grand_totals(sheet, book, bill_refs, row)
-
-
-def _write_group_subtotals(sheet: Worksheet, book: WorkbookWriter, bill_refs: BillReferences, row: int) -> int:
-    for group, once_formula, year_formula in bill_refs.group_totals:
-        title = group_title(book.source, group)
-        subtotals = (
-            (Text("{group}, one-off", group=title), once_formula, group.once_net),
-            (Text("{group}, per year", group=title), year_formula, group.per_year_net),
-        )
-        for label, formula, amount in subtotals:
-            if amount:
-                book.write_text(sheet, row, 0, book.render(label))
-                book.write_formula(sheet, row, 1, f"={formula}", amount)
-                row += 1
-    return row
-
-
-def _write_discounts(sheet: Worksheet, book: WorkbookWriter, bill_refs: BillReferences, row: int) -> int:
-    for discount, bill_row in bill_refs.discounts:
-        linked_cells = [(bill_refs.absolute_ref(bill_row, BillColumn.DISCOUNT), discount.percent)]
-        if book.source.has_mixed_vat_rates:
-            linked_cells.append((bill_refs.absolute_ref(bill_row, BillColumn.VAT), discount.vat_percent))
-        amounts = (
-            (BillColumn.ONCE, discount.once_net, _one_off_discount_label),
-            (BillColumn.YEAR, discount.per_year_net, _yearly_discount_label),
-        )
-        for column, amount, build_label in amounts:
-            if not amount:
-                continue
-            if discount.rest_net and column == BillColumn.ONCE:
-                book.write_text(sheet, row, 0, book.render(Text("{group}, one-off", group=discount.label)))
-            else:
-                book.write_live_text(sheet, row, 0, build_label, linked_cells)
-            book.write_formula(sheet, row, 1, f"={bill_refs.absolute_ref(bill_row, column)}", -amount)
-            row += 1
-    return row
-
-
-def _one_off_discount_label(percent: Decimal, vat: Decimal | None = None) -> Text:
-    return _with_vat_rate(Text("Discount of {percent:number} %, one-off", percent=percent), vat)
-
-
-def _yearly_discount_label(percent: Decimal, vat: Decimal | None = None) -> Text:
-    return _with_vat_rate(Text("Discount of {percent:number} %, per year", percent=percent), vat)
-
-
-def _with_vat_rate(text: Text, vat: Decimal | None) -> Text:
-    return text if vat is None else Text("{text} ({tax} {vat:number} %)", text=text, tax=TAX, vat=vat)
+    return _write_grand_totals(sheet, book, bill_refs, row + 1)
 
 
 def _write_grand_totals(sheet: Worksheet, book: WorkbookWriter, bill_refs: BillReferences, row: int) -> int:

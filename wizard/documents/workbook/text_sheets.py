@@ -6,6 +6,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from wizard.documents.blocks import Block, Table
+from wizard.documents.offer.editions import DEFAULT_CHAPTERS
 from wizard.documents.offer.notices import before_order_section, blocker_notes, missed_requirement_notes
 from wizard.documents.offer.prerequisites import prerequisite_blocks
 from wizard.documents.offer.price import unpriced_parts_chapter
@@ -25,12 +26,14 @@ def write_parts_sheet(book: WorkbookWriter) -> None:
         _write_sheet(book, Text("Parts and services"), _PARTS_WIDTHS, blocks)
 
 
-def write_prerequisites_sheet(book: WorkbookWriter) -> None:
-    """Write what the customer provides, and what to know before ordering."""
+def write_prerequisites_sheet(book: WorkbookWriter, *, is_brief: bool) -> None:
+    """Write what the customer provides, and what to know before ordering; if ``is_brief``, as a bill words it."""
     source = book.source
     if source.has_decision_pages:
         # The offer's PDF leaves some limits to its second page. Like the bill, a workbook has no such page.
         source = replace(source, edition="bill")
+    if is_brief:
+        source = replace(source, chapters=DEFAULT_CHAPTERS["bill"])
     blocks = [
         *blocker_notes(source),
         *missed_requirement_notes(source),

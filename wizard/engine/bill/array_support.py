@@ -65,7 +65,9 @@ def _support_line(key: str, chassis: BillLine, array_net: Fraction) -> BillLine:
     yearly_net = to_cents(round(array_net * chassis.support_share / chassis.quantity))
     text = Text("Support contract for the storage system (estimate)")
     line = estimate_line(key.replace(chassis.group, SUPPORT_HEADING, 1), chassis, text, yearly_net)
-    because = Text("{share:percent} of its price with drives, each year", share=chassis.support_share)
+    because = Text(
+        "Each year, {share:percent} of the price of the storage system with its drives", share=chassis.support_share
+    )
     return replace(
         line,
         group=SUPPORT_HEADING,

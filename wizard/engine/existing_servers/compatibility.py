@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import replace
 
 from wizard.engine.requirements.context import Context
 from wizard.engine.requirements.findings import check_workload_age
@@ -20,7 +21,7 @@ _CEPH_TOPOLOGIES = (Topology.HCI_CEPH, Topology.HCI_CEPH_MESH, Topology.STRETCH_
 
 
 def check_compatibility(
-    existing: Existing, added: Sequence[Server], hardware: Hardware, context: Context
+    existing: Existing, added: Sequence[Server], hardware: Hardware, context: Context, upgraded: Sequence[Server] = ()
 ) -> Iterator[Finding]:
     """Yield findings on the retained servers, alone or combined with new nodes.
 
@@ -30,10 +31,12 @@ def check_compatibility(
         Contains the retained servers as the user specified them.
     added
         The new nodes, with the names of their processors.
+    upgraded
+        The retained servers for which parts are sold.
     """
     if not existing.servers:
         return
-    yield from _check_looked_up_values(existing.servers, hardware, context)
+    yield from _check_looked_up_values(existing.servers, upgraded, hardware, context)
     yield from _check_processors(existing.servers, added, hardware, context)
     yield from _check_versions(existing, added, context)
     yield from _check_age(existing.servers, hardware, context)
@@ -49,7 +52,12 @@ def _join_server_names(servers: Iterable[Server]) -> Text:
     return join_texts(dict.fromkeys(names))
 
 
-def _check_looked_up_values(servers: Sequence[Server], hardware: Hardware, context: Context) -> Iterator[Finding]:
+def _check_looked_up_values(
+    servers: Sequence[Server], upgraded: Sequence[Server], hardware: Hardware, context: Context
+) -> Iterator[Finding]:
+    """Report the details that are guessed from a model. They concern the customer only if parts rely on them."""
+    # The upgraded servers have the guessed details filled in, so they do not equal the stated ones.
+    with_parts = {(server.name, server.cores) for server in upgraded}
     servers_by_assumption: dict[Text, list[Server]] = {}
     for server in servers:
         completed = hardware.completed(server)
@@ -70,7 +78,8 @@ def _check_looked_up_values(servers: Sequence[Server], hardware: Hardware, conte
             name=_join_server_names(affected),
             what=assumption,
         )
-        yield context.finding(Level.ADVICE, LOOKED_UP_RULE, text)
+        gets_parts = any((server.name, server.cores) in with_parts for server in affected)
+        yield replace(context.finding(Level.ADVICE, LOOKED_UP_RULE, text), seller_only=not gets_parts)
 
 
 def _check_processors(

@@ -100,7 +100,9 @@ def with_inventory_findings(
             *check_reinstallation(plan, request),
         )
         findings += check_unfit(owned, plan.kept, context)
-        findings += check_compatibility(owned.as_stated, added, inputs.hardware, context) if plan.kept else ()
+        if plan.kept:
+            upgraded = [group.server for group in plan.kept if group.server is not None and has_additions(group)]
+            findings += check_compatibility(owned.as_stated, added, inputs.hardware, context, upgraded)
     subscribes = any(cluster.owned.needs_subscriptions for cluster in clusters)
     findings += check_omitted_items(inputs.existing, plans, context, subscriptions=subscribes)
     if set(findings) <= set(design.findings):
@@ -220,7 +222,7 @@ def _count_additions(cluster: ClusterConfiguration) -> tuple[int, ...]:
 
 def _describe_work(plans: Sequence[ExtensionPlan], existing: Existing) -> Text:
     if existing.needs_reinstallation:
-        return Text("Each server is reinstalled with Proxmox VE, and the VMs are migrated")
+        return Text("Each server must be reinstalled with Proxmox VE, and the VMs must be migrated")
     if any(plan.needs_rebuild for plan in plans):
         return Text("Storage or network is reconfigured; VMs may have to be stopped and migrated")
     opened = [

@@ -98,10 +98,10 @@ def _explain_storage_shortfall(plan: ExtensionPlan) -> Iterator[Text]:
 def _verdict_reasons(plan: ExtensionPlan) -> list[Text]:
     reasons = [violation.text for violation in plan.violations()]
     if not reasons:
-        explanation = Text("They can run all VMs until the end of the planning period.")
+        explanation = Text("Their cores and memory are sufficient for the planning period.")
         if failures := max(required_capacity(plan.cluster, plan.context)):
             explanation = Text(
-                "They can run the VMs until the end of the planning period, even with {n:server|servers} down.",
+                "Their cores and memory are sufficient for the planning period, even with {n:server|servers} down.",
                 n=failures,
             )
         array = plan.cluster.external

@@ -11,7 +11,7 @@ from wizard.engine.topologies.preconditions import expansion_bytes
 from wizard.engine.upgrade_search.datastores import datastore_bytes, lacks_storage_system
 from wizard.engine.upgrade_search.inventory import largest_layout
 from wizard.engine.upgrade_search.plan import ExtensionPlan
-from wizard.model.labels.names import TOPOLOGY_LABELS, join_with_and
+from wizard.model.labels.names import join_with_and
 from wizard.model.parts.topology import Topology
 from wizard.model.results.findings import UNKNOWN_DRIVES_KEY, Finding
 from wizard.model.values.judgement import Level
@@ -19,6 +19,22 @@ from wizard.model.values.text import Text
 from wizard.model.values.units import percent_to_share
 
 _STORAGE_CLAUSE = Text("the storage is sufficient")
+_SHARED_CLAUSE = Text("all servers use one storage system")
+_REPLICATED_CLAUSE = Text("the servers replicate the VMs with ZFS")
+_TOPOLOGY_CLAUSES = {
+    Topology.SINGLE_DISK: Text("the VMs are stored on a single drive"),
+    Topology.SINGLE_RAID: Text("the VMs are stored on a hardware RAID"),
+    Topology.SINGLE_ZFS: Text("the VMs are stored in a local ZFS pool"),
+    Topology.SINGLE_EXTERNAL: Text("the VMs are stored on a storage system"),
+    Topology.TWO_NODE_REPLICATED: _REPLICATED_CLAUSE,
+    Topology.TWO_NODE_SHARED: _SHARED_CLAUSE,
+    Topology.CLUSTER_SHARED: _SHARED_CLAUSE,
+    Topology.CLUSTER_REPLICATED: _REPLICATED_CLAUSE,
+    Topology.HCI_CEPH: Text("the servers store the VMs in Ceph"),
+    Topology.HCI_CEPH_MESH: Text("the servers run Ceph over direct cables"),
+    Topology.STRETCH_CEPH: Text("the servers run Ceph across two sites"),
+}
+"""What the topology of one cluster means for its servers, in words that a customer can check."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -51,7 +67,7 @@ def _topology_conditions(plan: ExtensionPlan) -> Iterator[VerdictCondition]:
     existing = plan.existing
     shape = plan.cluster.shape
     if existing.topology in (None, Topology.FLEET):
-        yield VerdictCondition(Text("the topology is “{name}”", name=TOPOLOGY_LABELS[shape.topology]))
+        yield VerdictCondition(_TOPOLOGY_CLAUSES[shape.topology])
     elif existing.replication == "assumed" and shape.storage is StorageKind.ZFS and shape.nodes > 1:
         text = Text(
             "The VMs are assumed to be replicated, so two replicas in the ZFS pools are counted once. Without "
@@ -86,7 +102,7 @@ def _storage_conditions(plan: ExtensionPlan) -> Iterator[VerdictCondition]:
     elif grown > limit and not plan.hardware.storage_specified:
         text = Text(
             "The storage is {fill:percent} full, and the planned growth would take it to {grown:percent}. More drives "
-            "are not included: enter the existing ones to have them sized."
+            "are not included: they can be sized once the existing ones are known."
         )
         warning = _build_warning(plan, "existing.fill_warning/growth", text.filled(fill=fill, grown=round(grown, 2)))
         yield VerdictCondition(_STORAGE_CLAUSE, warning)
@@ -188,7 +204,7 @@ def _ceph_pool_conditions(plan: ExtensionPlan) -> Iterator[VerdictCondition]:
         if pool.size == size and pool.min_size == min_size:
             continue
         text = Text(
-            "A Ceph pool has size {has} and min_size {has_least}; the verdict assumes size {size} and min_size {least}."
+            "A Ceph pool has size {has} and min_size {has_least}; the sizing assumes size {size} and min_size {least}."
         ).filled(has=pool.size, has_least=pool.min_size, size=size, least=min_size)
         key = "ceph.min_size/differs"
         if pool.min_size < min_size:

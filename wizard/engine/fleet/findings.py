@@ -181,13 +181,14 @@ def merge_site_findings(sites: tuple[SiteDesign, ...], configuration: Configurat
 
 def merge_site_deviations(sites: tuple[SiteDesign, ...]) -> Iterator[Deviation]:
     """Yield each distinct deviation of the sites once; the subscription level is judged for the whole fleet."""
-    sites_by_deviation: dict[Deviation, list[SiteDesign]] = {}
-    for site in sites:
+    indices_by_deviation: dict[Deviation, list[int]] = {}
+    for index, site in enumerate(sites):
         for deviation in site.design.deviations:
             if deviation.rule != "subscription":
-                sites_by_deviation.setdefault(deviation, []).append(site)
-    for deviation, affected in sites_by_deviation.items():
-        yield replace(deviation, text=_at_sites(deviation.text, affected, len(sites)))
+                indices_by_deviation.setdefault(deviation, []).append(index)
+    for deviation, indices in indices_by_deviation.items():
+        affected = [sites[index] for index in indices]
+        yield replace(deviation, text=_at_sites(deviation.text, affected, len(sites)), sites=tuple(indices))
 
 
 def _at_sites(text: Text, sites: Sequence[SiteDesign], site_count: int) -> Text:

@@ -263,9 +263,7 @@ def positions_only_design(revision: Revision, context: Context) -> Design:
         "items and the total are as sent; capacity figures are not available.",
         label=revision.label,
     )
-    return replace(
-        evaluate(NO_HARDWARE, context), findings=(context.finding(Level.WARNING, f"{_RULE}/items-only", text),)
-    )
+    return replace(evaluate(NO_HARDWARE, context), findings=(context.seller_warning(f"{_RULE}/items-only", text),))
 
 
 def as_sent(design: Design, revision: Revision, context: Context) -> Design:

@@ -32,12 +32,18 @@ def size_with_witness(context: Context, backup: BackupPlan | None) -> JudgedTopo
     return min((topology for topology in sized if topology.design is not None), key=rank_key, default=None)
 
 
-def append_witness_hint(recommendation: Text, spanning: JudgedTopology | None, prices: OfferPrices) -> Text:
-    """Append the benefit and price of a witness to the recommendation, if a witness would help."""
+def append_witness_hint(
+    recommendation: Text, spanning: JudgedTopology | None, prices: OfferPrices | None = None
+) -> Text:
+    """Append the benefit of a witness, if one would help.
+
+    With ``prices``, the hint has the price of that design. It lacks the offer's services, so it is only for the seller.
+    """
     if spanning is None or spanning.design is None:
         return recommendation
-    design = prices.reprice_design(spanning.design)
-    if any(line.at_cost for line in design.bill) or unrated_lines(design):  # never reveal purchase prices
+    design = spanning.design if prices is None else prices.reprice_design(spanning.design)
+    # Purchase prices are never revealed.
+    if prices is None or any(line.at_cost for line in design.bill) or unrated_lines(design):
         return Text(
             "{why} Adding a third location with one small machine as the witness allows one cluster across both sites: "
             "if a site is lost, its VMs then restart automatically at the other site.",

@@ -72,13 +72,13 @@ def check_thin_disks(cluster: ResolvedCluster, context: Context) -> Iterator[Fin
             key = THIN_VOLUMES_KEY
             text = Text(
                 "The existing storage holds the VMs only on thin volumes: it has {size:size}, and shared LVM reserves "
-                "their full disks of {disks:size}. Check that it supports this; otherwise size by allocation."
+                "their full disks of {disks:size}. Check that it supports this; otherwise it needs more capacity."
             ).filled(size=cluster.external.usable, disks=disks)
     elif protocol in external.BLOCK_KINDS:
         key = THIN_VOLUMES_KEY
         text = Text(
             "Storage is sized by used space, but shared LVM reserves each disk in full. The storage system must "
-            "provide thin volumes; otherwise size by allocation."
+            "provide thin volumes; otherwise it needs room for the full disks."
         )
     yield context.finding(Level.WARNING, key, text)
 
@@ -335,7 +335,10 @@ def check_existing_storage(cluster: ResolvedCluster, context: Context) -> Iterat
 def check_shared_lvm(kind: str, context: Context) -> Iterator[Finding]:
     """Report the limitations of LVM on shared LUNs."""
     if kind in BLOCK_KINDS:
-        text = Text("On this storage, each snapshot reserves the disk’s full size, and containers cannot have any.")
+        text = Text(
+            "On the storage system, each snapshot of a VM reserves the disk’s full size, and containers cannot have "
+            "snapshots."
+        )
         yield context.advice("limit", "lvm.chain.snapshots", text)
 
 

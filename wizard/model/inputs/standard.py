@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import Annotated, Literal, NamedTuple, get_args
 
 from pydantic import Field
@@ -37,6 +37,8 @@ STANDARD_RULES: tuple[StandardRule, ...] = tuple(
     rule for rule in get_args(StandardRule) if rule != RETIRED_STANDARD_RULE
 )
 """The rules of a standard, from the least important to the most."""
+_SELLER_RULES: tuple[StandardRule, ...] = ("subscription", "memory", "bays", "switches", "servers")
+"""Missing one of these costs neither data, availability nor any of the stated capacity."""
 
 SubscriptionLevel = Literal["community", "basic", "standard", "premium"]
 SUBSCRIPTION_LEVELS: tuple[SubscriptionLevel, ...] = get_args(SubscriptionLevel)
@@ -107,3 +109,10 @@ class Deviation:
     """If there is a cause: the standard whose limit the design keeps instead."""
     is_pinned: Annotated[bool, Field(exclude=True)] = False
     """Whether a pin or the vendor's range of cards forces it, so that it does not count against the topology."""
+    sites: Annotated[tuple[int, ...], Field(exclude=True)] = field(default=(), compare=False)
+    """The indices of the clusters that ``text`` names; empty if it concerns the whole design."""
+
+    @property
+    def seller_only(self) -> bool:
+        """Whether it is no risk for the customer, so that the offer and the bill of materials omit it."""
+        return self.rule in _SELLER_RULES

@@ -151,7 +151,7 @@ class Assessment:
     exploration: Exploration | None = None
     """Results of the what-if analysis; null unless requested."""
     choice: Text | None = None
-    """Reason for the recommended topology, without reference to the budget."""
+    """Reason for the recommended topology as a customer reads it: without the budget, prices or other topologies."""
     existing: ExistingAssessment | None = None
     """Assessment of the existing servers; null if the project neither lists nor keeps any."""
     workload_as_of: date | None = None

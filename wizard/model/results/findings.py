@@ -61,6 +61,11 @@ class Finding:
         return self.key == CONVERSION_WORK_KEY
 
     @property
+    def matters_before_ordering(self) -> bool:
+        """Whether it is a risk, a limit or an assumption to check, rather than advice for the installation."""
+        return self.level is Level.WARNING or self.role in ("limit", "check") or self.rule == LOOKED_UP_RULE
+
+    @property
     def causes(self) -> tuple[Finding, ...]:
         """The individual findings that can be resolved or accepted: the combined ones, or else this one."""
         return self.combined or (self,)

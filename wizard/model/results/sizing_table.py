@@ -8,7 +8,7 @@ from fractions import Fraction
 from typing import Final, Literal, NamedTuple, get_args
 
 from wizard.model.results.loads import Resource
-from wizard.model.values.scales import round_down
+from wizard.model.values.scales import round_down, round_up_demand
 from wizard.model.values.text import Language, Text
 from wizard.model.values.units import GIB, TB, TIB
 
@@ -49,6 +49,7 @@ SIZING_LEGEND: Final = Text(
 )
 UNITS: Final[dict[Resource, int]] = {"cores": 1, "memory": GIB, "storage": TIB}
 _RESULT_ROWS: Final = ("installed", "available", "required")
+_DEMAND_ROWS: Final = ("today", "growth", "data growth", "overhead", "without HA", "rounding", "required")
 _MAX_COLUMNS: Final = 3
 _MAX_TERMS: Final = 2
 _FACTOR_PLACES: Final = 4
@@ -84,6 +85,11 @@ class SizingStep:
         return self.operator in ("×", "÷")
 
     @property
+    def is_demand(self) -> bool:
+        """Whether the result is an amount that the VMs need."""
+        return self.key in _DEMAND_ROWS
+
+    @property
     def counts_drives(self) -> bool:
         """Whether the terms are drives, if this is a step of a storage column."""
         return self.key == "installed" and bool(self.terms)
@@ -112,9 +118,21 @@ class SizingColumn:
         """Return the result of a step in the column's unit."""
         if step.operator == "load":
             return f"{language.number(step.value * 100, 0)} %"
+        amount = self.rounded(step.value / UNITS[self.resource], is_demand=step.is_demand)
+        return language.number(amount, self.places, fixed=self.resource != "cores")
+
+    def rounded(self, amount: Fraction, *, is_demand: bool) -> Fraction:
+        """Return an amount in the column's unit as it is shown.
+
+        The memory that VMs need is rounded up, so that it is never less than the sum of its parts. Storage is rounded
+        down like the sizes in sentences, which state the same amounts.
+        """
         if self.resource == "cores":
-            return language.number(step.value, self.places)
-        return language.number(round_down(step.value / UNITS[self.resource], self.places), self.places, fixed=True)
+            return amount
+        if self.resource == "storage" or not is_demand:
+            return round_down(amount, self.places)
+        available = next(step.value for step in self.steps if step.key == "available")
+        return round_up_demand(amount, available / UNITS[self.resource], self.places)
 
     def format_operation(self, step: SizingStep, language: Language) -> str:
         """Return how a step's result comes about, such as ``− 4 × 20`` or ``× 3/4``."""

@@ -5,6 +5,7 @@ Other code takes them from ``units`` and ``money``. Those word their errors as t
 
 from decimal import ROUND_HALF_UP, Decimal
 from fractions import Fraction
+from math import ceil
 
 KIB = 2**10
 MIB = 2**20
@@ -38,3 +39,18 @@ def round_down(amount: Fraction, places: int) -> Fraction:
     """Return a size in its unit, cut off after ``places`` decimals, so that no capacity is overstated."""
     steps = 10**places
     return Fraction(int(amount * (1 + _WHOLE_BYTE_ERROR) * steps), steps)
+
+
+def round_up_demand(amount: Fraction, available: Fraction, places: int) -> Fraction:
+    """Return a required size in its unit, rounded up. If it fits, it never exceeds the rounded ``available``.
+
+    Examples
+    --------
+    >>> [int(round_up_demand(Fraction("43.5"), Fraction(available), 0)) for available in ("64", "43.8", "40")]
+    [44, 43, 44]
+    """
+    steps = 10**places
+    rounded = Fraction(ceil(amount * (1 - _WHOLE_BYTE_ERROR) * steps), steps)
+    if amount <= available:
+        return min(rounded, round_down(available, places))
+    return rounded
