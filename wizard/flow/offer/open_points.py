@@ -128,7 +128,10 @@ def advice_notes(customer_offer: Offer) -> tuple[Text, ...]:
     notes += (finding.text for finding in customer_offer.sized.findings if finding.role == "check")
     if customer_offer.mode != "tender":
         for deviation in customer_offer.sized.deviations:
-            notes.append(Text("The offer tells the customer: {text}", text=deviation.text))
+            note = Text("The offer tells the customer: {text}")
+            if deviation.seller_only:
+                note = Text("Only the technical annex tells the customer: {text}")
+            notes.append(note.filled(text=deviation.text))
     return tuple(notes)
 
 
