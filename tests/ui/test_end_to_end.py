@@ -109,9 +109,9 @@ def check_panel(person: Person, assessment: dict[str, Any], design: dict[str, An
     cores = f"{compute['cores_needed_after_failure']} of {compute['cores_after_failure']}"
     assert person.figure("cores") == cores
     memory = compute["memory_needed_after_failure_bytes"], compute["memory_after_failure_bytes"]
-    shorten = FORMATTER.language.capacity
     assert person.figure("memory") == "{:,} of {:,} GiB".format(*(size // 2**30 for size in memory))
-    assert person.figure("storage") == format_load(Load(storage["needed_bytes"], storage["usable_bytes"]), shorten)
+    load = Load(storage["needed_bytes"], storage["usable_bytes"])
+    assert person.figure("storage") == format_load(load, "storage", ENGLISH)
     assert person.price() == f"{Decimal(design['price']['total_net']):,.0f}\xa0EUR"
 
 

@@ -81,7 +81,7 @@ def test_each_pool_has_its_own_figure(open_window: OpenWindow) -> None:
     assert not [figure for figure in summed_figures(storage, ENGLISH) if figure in text]
     for pool, name in zip(storage.pools, ("Flash", "Hard disks"), strict=True):
         figure = panel.figures[f"storage-{pool.medium}"]
-        value = format_load(Load(pool.needed_bytes, pool.usable_bytes), ENGLISH.capacity)
+        value = format_load(Load(pool.needed_bytes, pool.usable_bytes), "storage", ENGLISH)
         assert figure.name.text() == name
         assert value in text
         person.click(figure)
@@ -301,3 +301,7 @@ def test_each_load_of_a_fleet_names_its_cluster(open_window: OpenWindow) -> None
 def test_memory_that_lacks_one_byte_is_rounded_as_in_the_sizing() -> None:
     format_memory = load_unit("memory", ENGLISH)
     assert [format_memory(108 * GIB - short) for short in (1, GIB // 100)] == ["108 GiB", "107 GiB"]
+
+
+def test_the_memory_needed_is_rounded_up_as_in_the_sizing() -> None:
+    assert format_load(Load(87 * GIB // 2, 108 * GIB), "memory", ENGLISH) == "44 of 108 GiB"

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections.abc import Sequence
 from datetime import date
 from fractions import Fraction
 from typing import Final
@@ -23,7 +23,7 @@ from wizard.model.values.text import Text
 from wizard.ui.text.i18n import localise, tr
 from wizard.ui.widgets.base import Card, create_label, set_style_property
 from wizard.ui.widgets.results.figure_button import FigureButton
-from wizard.ui.widgets.results.load_bar import LoadBar, fill_limit, format_load, load_unit
+from wizard.ui.widgets.results.load_bar import LoadBar, fill_limit, format_load
 
 _VALUE_MARGIN: Final = 6
 
@@ -46,7 +46,7 @@ class LoadButton(FigureButton):
         for widget, stretch in ((self.name, 0), (self.bar, 1), (self.value, 0)):
             row.addWidget(widget, stretch)
 
-    def show_load(self, load: Load, growth: Fraction, limit: Fraction, format_value: Callable[[int], str]) -> None:
+    def show_load(self, load: Load, growth: Fraction, limit: Fraction, figure: str) -> None:
         """Show a load at the horizon, which is ``growth`` times today's."""
         share = used_share(load.needed, load.there)
         if not share:
@@ -55,7 +55,7 @@ class LoadButton(FigureButton):
         self.bar.shares = (share / growth, share, limit)
         self.bar.show()
         self.bar.update()
-        self.show_figure(format_load(load, format_value))
+        self.show_figure(figure)
         level = ""
         if share > 1:
             level = "blocker"
@@ -108,9 +108,9 @@ class LoadCard(Card):
         for key, button in self.buttons.items():
             button.setVisible(key in shown)
             if key in shown:
-                format_value = load_unit(key, formatter.language)
+                figure = format_load(shown[key], key, formatter.language)
                 rate, _ = growth_parameters(assessment, "storage" if key in pools else "memory")
-                button.show_load(shown[key], (1 + rate) ** years, fill_limit(key, assessment), format_value)
+                button.show_load(shown[key], (1 + rate) ** years, fill_limit(key, assessment), figure)
         _align([self.buttons[key].name for key in shown])
         _align([self.buttons[key].value for key in shown])
         # The backup has no bar here, so its limit would not explain the date.

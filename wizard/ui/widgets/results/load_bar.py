@@ -11,7 +11,7 @@ from PySide6.QtWidgets import QWidget
 
 from wizard.model.results.assessment import Assessment
 from wizard.model.results.loads import Load
-from wizard.model.values.scales import round_down
+from wizard.model.values.scales import round_down, round_up_demand
 from wizard.model.values.text import Language
 from wizard.model.values.units import GIB
 from wizard.ui import theme
@@ -59,11 +59,15 @@ class LoadBar(QWidget):
         painter.end()
 
 
-def format_load(load: Load, format_value: Callable[[int], str]) -> str:
-    """Return a load as in “292 of 442 GiB”."""
+def format_load(load: Load, key: str, language: Language) -> str:
+    """Return the load of a resource as in “292 of 442 GiB”."""
+    format_value = load_unit(key, language)
+    needed = load.needed
+    if key == "memory":  # as in the sizing table
+        needed = int(round_up_demand(Fraction(load.needed, GIB), Fraction(load.there, GIB), 0)) * GIB
     available = format_value(load.there)
     unit = available.lstrip("0123456789.,’'")
-    return tr("{needed} of {available}", needed=format_value(load.needed).removesuffix(unit), available=available)
+    return tr("{needed} of {available}", needed=format_value(needed).removesuffix(unit), available=available)
 
 
 def load_unit(key: str, language: Language) -> Callable[[int], str]:
