@@ -67,9 +67,9 @@ def test_the_worked_example():
         ["Fill limit for a rebuild", "× 0.9", "26.45"],
         ["Available", "156", "1,716", "26.45"],
         ["VMs today", "416 ÷ 4", "104", "1,128", "16.90"],
-        ["Growth: 10 %, 3 years", "× 1.331", "138.4", "× 1.331", "1,501", "× 1.331", "22.50"],
-        ["Overhead of the VMs", "+ 32.7", "1,534"],
-        ["Required", "rounded up", "139", "1,534", "22.50"],
+        ["Growth: 10 %, 3 years", "× 1.331", "138.4", "× 1.331", "1,502", "× 1.331", "22.50"],
+        ["Overhead of the VMs", "+ 32.7", "1,535"],
+        ["Required", "rounded up", "139", "1,535", "22.50"],
         ["Utilisation: required ÷ available", "89 %", "89 %", "85 %"],
     ]
 

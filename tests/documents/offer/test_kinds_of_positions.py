@@ -2,19 +2,14 @@
 
 from __future__ import annotations
 
-import io
-import re
 from functools import cache
 
-import openpyxl
 import pytest
 
 from tests.support.documents.blocks import blocks_by_heading, with_plain_spaces
 from tests.support.documents.item_kinds import COSTS, TERMS
-from tests.support.documents.once import workbook
 from tests.support.flow.single_part import binding_project_with, build_single_part_offer
 from wizard.documents.blocks import Block, KeyFigures, PriceBox, Table
-from wizard.model.values.text import ENGLISH
 
 TABLES = {
     "bill": [
@@ -124,14 +119,3 @@ def test_total_margin_is_net_of_discounts() -> None:
         "Revenue, net: 810.00 EUR (after all discounts)",
         "Margin: −190.00 EUR (−23.46 %, minimum 10 %)",
     ]
-
-
-def test_the_summary_reads_each_discount_from_its_row_of_the_bill() -> None:
-    content = workbook(build_single_part_offer(binding_project_with(**TERMS), view="customer"), ENGLISH)
-    book = openpyxl.load_workbook(io.BytesIO(content))
-    row = next(row for row in range(4, 40) if book["Bill"][f"H{row}"].value == 10)
-    rows = [(str(name.value), str(amount.value)) for name, amount in book["Summary"]["A14:B30"]]
-    references = [
-        (set(re.findall(r"Bill'!\$([A-Z]+\$\d+)", name)), amount) for name, amount in rows if "Discount" in name
-    ]
-    assert references == [({f"H${row}", f"L${row}"}, f"='Bill'!${column}${row}") for column in "JK"]

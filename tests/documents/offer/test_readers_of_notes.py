@@ -86,9 +86,9 @@ def test_savings_are_listed_by_site():
 
 @pytest.mark.parametrize("show_budget", [False, True])
 def test_the_search_explains_itself_only_to_the_seller(show_budget):
-    sites = [{"name": "Hall 1", "role": "data"}, {"name": "Hall 2", "role": "data"}]
-    links = [{"between": ["Hall 1", "Hall 2"], "latency_ms": 0.3, "gbps": 25}]
-    deal = deal_of(8, sites=sites, links=links, availability__survive_site_loss=True, offer__show_budget=show_budget)
+    deal = deal_of(8, "rooms", offer__show_budget=show_budget)
+    rooms = [site for site in deal.project.sites if site.role != "witness"]
+    deal.answer({"site_links": deal.project.site_links[:1], "sites": rooms})
     for_seller = printed(offer_of(deal, "internal"))
     assert "No topology survives" in for_seller
     assert "one cluster across both sites for " in for_seller

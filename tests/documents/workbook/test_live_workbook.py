@@ -97,7 +97,7 @@ def test_offer_discount_changes_all_dependent_totals(tmp_path: Path) -> None:
 
     edited = EditedWorkbook(workbook(build_offer(project), ENGLISH), edit, tmp_path)
     check_offer(edited, build_offer(position_edits.change_terms(project, discount_percent=D("7.5"))))
-    assert any(str(value).startswith("Discount of 7.5 %") for value in edited.values["Summary"].values())
+    assert any(str(value).startswith("Discount of 7.5 %") for value in edited.values["Bill"].values())
 
 
 @pytest.mark.slow
