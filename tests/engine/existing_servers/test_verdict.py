@@ -102,7 +102,7 @@ def test_growth_sets_the_runway_and_memory_fills_free_slots():
     small = vm_group(250, vcpus=1, memory=1, disk=1, vcpus_per_core=20)
     result = existing_assessment([existing_server(sockets=1, free_memory_slots=2)], small, growth=10)
     assert (result.verdict, result.lasts_until) == ("extend", date(2028, 3, 22))
-    assert str(result.answer).startswith("Yes, until March 2028, if the topology is")
+    assert str(result.answer).startswith("Yes, until March 2028, if the servers store the VMs in Ceph")
     assert [kept.memory for kept in result.extension.kept] == [320 * GIB]
     assert [(line.quantity, line.net) for line in result.extension.bill if line.group == "kept"] == [(3, 0)]
     full = existing_assessment([existing_server(free_memory_slots=0)], small, growth=10)

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from dataclasses import replace
 from datetime import date
+from math import ceil
 from pathlib import Path
 
 import pytest
@@ -280,7 +281,7 @@ def test_a_fleet_shows_and_explains_the_fullest_site_instead_of_the_sum(open_win
     figure = person.window.view.panel.figures["memory"]
     memory = resource_loads(design)["memory"]
     assert memory.there < design.compute.memory_available_bytes
-    assert f"{memory.needed // 2**30:,} of {memory.there // 2**30:,} GiB" in " ".join(person.words(figure).split())
+    assert f"{ceil(memory.needed / 2**30):,} of {memory.there // 2**30:,} GiB" in " ".join(person.words(figure).split())
     person.click(figure)
     text = " ".join(popup_text(person).split())
     assert ENGLISH.size(memory.there) in text
