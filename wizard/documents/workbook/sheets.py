@@ -82,11 +82,12 @@ def _summary_facts(book: WorkbookWriter) -> list[tuple[Text, str]]:
 def _system_facts(book: WorkbookWriter) -> Iterator[tuple[Text, str]]:
     """Yield the system, and the key facts of the offer's first page."""
     offer = book.source.offer
-    if not offer.design.has_nodes:
+    facts = book.source.facts
+    if not facts.has_nodes:
         yield Text("System"), " ".join(map(book.render, describe_without_nodes(offer)))
         return
-    sentences = [Text("The solution is based on {system}.", system=describe_system(offer.design))]
-    if standby := sum(nodes.count for nodes in offer.design.standby_nodes):
+    sentences = [Text("The solution is based on {system}.", system=describe_system(facts))]
+    if standby := facts.standby_servers:
         sentences.append(Text("{n:more server stands by|more servers stand by} at another site.", n=standby))
     yield Text("System"), " ".join(map(book.render, sentences))
     for fact in key_facts(offer):
