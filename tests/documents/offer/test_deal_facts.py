@@ -78,7 +78,10 @@ def test_the_record_has_each_site_with_its_guests_and_servers():
 def test_a_missing_backup_is_a_key_fact_beside_a_standby_site(edition):
     deal = deal_with_sites(STANDBY, backup={"wanted": False})
     assert facts_of(deal)["Backup"] == "Not included. Lost data cannot be restored."
-    assert "Lost data cannot be restored." in printed(deal, edition)
+    text = printed(deal, edition)
+    assert "Lost data cannot be restored." in text
+    assert "No backup is planned" not in text
+    assert "Failover is manual" not in text
 
 
 def test_a_copy_over_a_slow_link_is_not_called_missing():
