@@ -12,8 +12,6 @@ from tests.support.documents.passages import customer_files
 from tests.support.property_runs import example_count
 from wizard.documents.offer import failure_table, key_facts, second_page, sizing
 from wizard.documents.workbook import sheets
-from wizard.model.results import deal_facts
-from wizard.model.results.backup_facts import BackupFacts
 from wizard.model.sales.offer import Offer
 from wizard.model.values.text import ENGLISH, Text
 from wizard.persistence.languages import language
@@ -54,9 +52,8 @@ def count_other_vms_in_the_workbook(monkeypatch):
     monkeypatch.setattr(sheets, "key_facts", miscounted)
 
 
-def assume_a_backup(monkeypatch):
-    monkeypatch.setattr(deal_facts, "backup_facts", lambda design: BackupFacts("server"))
-    monkeypatch.setattr(Offer, "findings", ())
+def deny_the_data_loss(monkeypatch):
+    monkeypatch.setattr(key_facts, "describe_lost_work", lambda minutes: Text("No saved data is lost."))
 
 
 @pytest.mark.parametrize(
@@ -67,11 +64,12 @@ def assume_a_backup(monkeypatch):
         (laws.no_paragraph_twice, repeat_the_prerequisites),
         (laws.amounts_belong_to_the_offer, name_another_price),
         (laws.figures_have_one_value, count_other_vms_in_the_workbook),
-        (laws.risks_are_stated, assume_a_backup),
+        (laws.risks_are_stated, deny_the_data_loss),
     ],
 )
 def test_each_law_notices_a_planted_fault(law, plant, monkeypatch):
-    offer = customer_offer(deal_of(12, "branches", backup__wanted=False, preferences__vendor="Dell"))
+    deal = deal_of(12, "branches", backup__wanted=False, availability__rpo_minutes=15, preferences__vendor="Dell")
+    offer = customer_offer(deal)
     assert list(law(offer, ENGLISH, customer_files(offer, ENGLISH))) == []
     plant(monkeypatch)
     assert list(law(offer, ENGLISH, customer_files(offer, ENGLISH)))
