@@ -10,6 +10,7 @@ from wizard.flow.configurator.keeping import after_commercial_edit
 from wizard.flow.project.answers import with_hardware_at_named_site
 from wizard.flow.project.branch_standby import with_branch_defaults
 from wizard.flow.project.concessions import holds_concessions, lacks_concessions, with_shown_concessions
+from wizard.flow.project.default_names import with_translated_default_names
 from wizard.flow.project.planning_rules import project_rules
 from wizard.model.inputs.project import Project
 from wizard.model.results.assessment import Assessment
@@ -49,7 +50,7 @@ def complete_edit(before: Project, edited: Project, shown: ShownProject, start: 
     """
     if edited.sites and not before.sites:
         edited = with_hardware_at_named_site(edited)
-    edited = with_branch_defaults(before, edited)
+    edited = with_translated_default_names(before, with_branch_defaults(before, edited))
     if edited.inventory is not None and edited.inventory.open_marks:
         from wizard.flow.inventory.marks import with_changed_cells_settled
 

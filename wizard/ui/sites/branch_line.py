@@ -19,6 +19,7 @@ from wizard.flow.project.branches import (
     site_rows,
     with_branch_vms,
 )
+from wizard.flow.project.default_names import naming_language
 from wizard.flow.project.site_layout import branch_sites, site_guest_count, site_names
 from wizard.flow.results.branches import describe_branch_hardware, describe_branch_loss, describe_branch_price
 from wizard.flow.scenarios.branch_restart import BranchPrice, describe_changes_elsewhere
@@ -31,7 +32,6 @@ from wizard.model.values.text import Text
 from wizard.ui.models.columns import EditableColumn
 from wizard.ui.sites.branch_restart import RestartTick
 from wizard.ui.state.session import Session
-from wizard.ui.text import i18n
 from wizard.ui.text.i18n import localise, tr
 from wizard.ui.text.parsers import GUEST_SIZE_CODEC, NumberCodec
 from wizard.ui.widgets.base import (
@@ -160,7 +160,7 @@ class BranchLine(QFrame):
 
     def _add_vm_fields(self, path: str) -> None:
         name = self.shape.names[0]
-        store = partial(with_branch_vms, name=name, language=i18n.current_language())
+        store = partial(with_branch_vms, name=name, language=naming_language(self._session.project))
         required = [part.key for part in _VM_PARTS]
         form = RecordForm(Text("VMs at {site}", site=name), _VM_PARTS, required, partial(branch_vms, name=name), store)
         self.vms = RecordFields(self._session, path, form, self)

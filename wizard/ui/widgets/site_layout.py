@@ -11,6 +11,7 @@ from wizard.documents.drawings.site_layouts import site_layout_scene
 from wizard.flow.guided import wording
 from wizard.flow.project.answers import remove_sites, rename_site, with_answer
 from wizard.flow.project.branch_standby import branch_rows, covers_branches, with_branches_covered
+from wizard.flow.project.default_names import naming_language
 from wizard.flow.project.site_layout import (
     MainLayout,
     SiteLayout,
@@ -34,7 +35,7 @@ from wizard.model.values.faults import InputFault
 from wizard.model.values.text import Text
 from wizard.ui.models.columns import CellOption, EditableColumn
 from wizard.ui.state.session import Session
-from wizard.ui.text import i18n, screen_reader
+from wizard.ui.text import screen_reader
 from wizard.ui.text.i18n import localise, tr
 from wizard.ui.text.parsers import NumberCodec, TextCodec
 from wizard.ui.widgets.base import Card, create_label, set_checked_silently
@@ -86,7 +87,9 @@ class LayoutChoice(Card):
 
     def with_layout(self, layout: SiteLayout, rooms: int = 2, *, wanted: bool = True) -> Project:
         """Return the project with or without a layout, and remember what that removes."""
-        project = with_site_layout(self._session.project, layout, i18n.current_language(), rooms, wanted=wanted)
+        project = with_site_layout(
+            self._session.project, layout, naming_language(self._session.project), rooms, wanted=wanted
+        )
         self._note_removed_input(project)
         return project
 
@@ -155,7 +158,10 @@ class SiteLayoutCard(LayoutChoice):
     def _on_toggled(self) -> None:
         sender = self.sender()
         layout = next(layout for layout, tile in self.tiles.items() if tile is sender)
-        self.choose(with_main_layout(self._session.project, layout, i18n.current_language()), LAYOUT_TITLES[layout])
+        self.choose(
+            with_main_layout(self._session.project, layout, naming_language(self._session.project)),
+            LAYOUT_TITLES[layout],
+        )
 
 
 def _role_options(project: Project) -> list[CellOption]:
@@ -244,7 +250,7 @@ def create_sites_table(session: Session) -> RowsTable:
         "sites",
         Text("Sites"),
         columns,
-        lambda: new_site(session.project, i18n.current_language()),
+        lambda: new_site(session.project, naming_language(session.project)),
         remove_rows=remove_rows,
         allow_duplicate=False,
         implied=implied,
