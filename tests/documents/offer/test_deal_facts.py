@@ -181,3 +181,24 @@ def test_replication_and_a_single_server_name_what_they_give_up():
 
 def test_an_off_site_copy_makes_nothing_worse_for_a_branch():
     assert worse(deal_with_sites(SHOPS), deal_with_sites(SHOPS, backup={"offsite": "hosted"})) == []
+
+
+def test_the_bill_does_not_call_a_second_server_behind_a_slow_link_missing():
+    deal = deal_of(12, backup__offsite="one-way", backup__offsite_mbps=1)
+    assert "lacks a faster link for its off-site copy" in printed(deal, "bill")
+    assert failures_of(deal)["Ransomware attack"].endswith("only once its link is faster.")
+
+
+def test_the_recovery_time_of_a_branch_names_the_link_that_it_assumes():
+    deal = deal_with_sites(SHOPS, backup={"offsite_mbps": 50})
+    assert "if its link has 50 Mbit/s." in failures_of(deal)["A server fails (3 × Shop)"]
+
+
+def test_proposed_site_names_follow_the_language_of_the_documents():
+    deal = deal_with_sites({**STANDBY, "name": "Standby site"}, customer={"language": "en"})
+    total = deal.total
+    assert [site.name for site in deal.answer({"customer.language": "de"}).project.sites] == [
+        "Office",
+        "Ausweichstandort",
+    ]
+    assert deal.total == total

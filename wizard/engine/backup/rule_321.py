@@ -111,18 +111,27 @@ def count_copies(held: BackupCopies, context: Context, ledger: Ledger) -> CopyRu
     return replace(result, missing=tuple(gap.text for gap in _copy_rule_gaps(result, context)))
 
 
-def check_copy_rule(rule: CopyRule, central: bool, context: Context) -> Iterator[Finding]:
-    """Yield one finding for all unmet parts of the copy rule. A ``central`` server is off site for the branches."""
+def check_copy_rule(
+    rule: CopyRule, central: bool, context: Context, *, has_slow_copy: bool = False
+) -> Iterator[Finding]:
+    """Yield one finding for all unmet parts of the copy rule. A ``central`` server is off site for the branches.
+
+    With ``has_slow_copy``, an off-site copy is sold, but does not count because of its link.
+    """
     site = context.answers.headquarters.name
     causes = []
     for cause in _copy_rule_gaps(rule, context):
-        if central and cause.rule == "backup.offsite_copies":
+        if has_slow_copy and cause.rule == "backup.offsite_copies":
+            cause = replace(cause, text=Text("The off-site copy protects you only once its link is faster."))
+        elif central and cause.rule == "backup.offsite_copies":
             cause = replace(cause, text=Text("{sites}: {text}", sites=site, text=cause.text))
         causes.append(cause)
     if len(causes) <= 1:
         yield from causes
         return
     offsite_label = Text("an off-site copy for {site}", site=site) if central else Text("an off-site copy")
+    if has_slow_copy:
+        offsite_label = Text("a faster link for its off-site copy")
     # Any of these also adds to the number of copies, so that is not listed.
     labels = {
         "backup.offsite_copies": offsite_label,

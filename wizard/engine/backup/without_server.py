@@ -79,7 +79,7 @@ def plan_outside_backup(context: Context, ledger: Ledger) -> OutsideBackupPlan |
     findings += _omitted_copies(media, context)
     held = BackupCopies(media, has_provider=keeps_up, is_only_remote=target == "hosted")
     copies = count_copies(held, context, ledger)
-    findings += check_copy_rule(copies, central=False, context=context)
+    findings += check_copy_rule(copies, central=False, context=context, has_slow_copy=line is not None and not keeps_up)
     figures = OutsideBackup(
         target=target,
         stored=stored,

@@ -54,6 +54,11 @@ class BackupFacts:
     vms_left_out: int = 0
 
     @property
+    def is_pulled(self) -> bool:
+        """Whether a second server fetches its copies, so that the first cannot delete them."""
+        return self.has_second_server and isinstance(self.link, OffsiteCopy) and self.link.sync == "pull"
+
+    @property
     def is_sold(self) -> bool:
         """Whether the offer plans the backup, with or without a new server."""
         return self.kind not in ("none", "customer")

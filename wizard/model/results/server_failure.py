@@ -32,6 +32,8 @@ class ServerFailure:
     has_backup: bool
     unprotected_vms: int = 0
     """The VMs without a backup, on servers whose failure needs a restore."""
+    restore_mbps: Fraction | int | None = None
+    """The bandwidth that the time assumes, if the VMs are restored from another site."""
 
     @classmethod
     def of(cls, design: Design, clusters: Sequence[Design] = ()) -> ServerFailure:
@@ -51,6 +53,7 @@ class ServerFailure:
             lost_minutes=None if None in losses else max(minutes or 0 for minutes in losses),
             has_backup=design.includes_backup or design.relies_on_existing_backup,
             unprotected_vms=sum(cluster.vms_without_backup for cluster in restored),
+            restore_mbps=min(filter(None, map(_restore_mbps, restored)), default=None),
         )
 
     @property
@@ -70,6 +73,9 @@ class ServerFailure:
             return Text("Its VMs restart on another server within {time}.", time=time)
         if self.has_reserve:
             return Text("Its VMs restart on another server in {time}.", time=time)
+        if self.restore_mbps is not None:
+            text = Text("It is repaired, and work resumes after {time} if its link has {mbps:number} Mbit/s.")
+            return text.filled(time=time, mbps=self.restore_mbps)
         return Text("It is repaired, and work resumes after {time}.", time=time)
 
     @property
@@ -110,6 +116,11 @@ class ServerFailure:
         if self.lost_minutes:
             return Text("up to {time}", time=lost_time(self.lost_minutes))
         return Text("only what was not saved")
+
+
+def _restore_mbps(cluster: Design) -> Fraction | None:
+    times = (figure for figure in cluster.calculations if figure.key == "recovery.rto_minutes")
+    return next((Fraction(figure.inputs["mbps"]) for figure in times if "mbps" in figure.inputs), None)
 
 
 def tolerated_failures(design: Design) -> int:
