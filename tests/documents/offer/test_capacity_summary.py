@@ -18,6 +18,7 @@ from wizard.flow.offers import make_offer
 from wizard.model.results.runway import first_limit
 from wizard.model.results.sizing_steps import sizing_tables
 from wizard.model.sales.bill_sections import bill_sections
+from wizard.model.sales.offer_facts import offer_facts
 from wizard.model.values.text import ENGLISH
 from wizard.model.values.units import GIB, TIB
 
@@ -85,7 +86,7 @@ def test_the_bill_prints_the_capacity_of_the_sizing_table_and_the_amounts_of_the
     prices = first.partition("What you get")[2].partition("inding")[0]
     assert set(AMOUNT.findall(prices)) <= set(map(ENGLISH.money, {*sums, *taxes, offer.total_net}))
     assert f"{ENGLISH.money(offer.total_net)} {offer.currency}" in first
-    assert f"Your {offer.assessment.demand.guests} virtual machines" in first
+    assert with_plain_spaces(str(offer_facts(offer).guests.describe())) in first
 
 
 def test_page_one_names_the_parts_of_a_node_as_they_are_ordered():

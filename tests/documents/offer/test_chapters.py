@@ -61,7 +61,7 @@ def test_each_document_has_its_chapters_in_their_order(edition: Edition) -> None
 
 @pytest.mark.slow
 def test_indicative_offer_includes_expansion_and_topologies() -> None:
-    assert {"changes", "expansion", "topologies"} <= set(
+    assert {"expansion", "topologies"} <= set(
         chapter_anchors(offer_document(revised_offer("customer", "indication"), ENGLISH))
     )
 

@@ -11,7 +11,7 @@ from tests.support.documents.small_offers import GROUP, offer_for
 from tests.support.examples import EXAMPLES, example_offer
 from wizard.documents.blocks import Table
 from wizard.documents.offer.document import offer_source
-from wizard.documents.offer.sizing import sizing_chapter
+from wizard.documents.offer.sizing import ports_table, sizing_chapter
 from wizard.flow.quoting import Paper, file_content
 from wizard.model.results.ports import node_ports
 from wizard.model.sales.offer import Offer
@@ -71,13 +71,15 @@ def test_fleet_states_each_type_of_site_instead_of_a_sum() -> None:
     assert "4 more, each" in str(core_blocks(offer))
 
 
-def test_ports_that_were_not_described_have_no_figures() -> None:
+def test_ports_that_were_not_described_are_stated_as_required() -> None:
     servers = [{"count": 3, "cores": 32, "memory": "256 GiB"}]
     offer = offer_for(workload={"groups": [GROUP]}, existing={"servers": servers, "keep_nodes": True})
-    *_, table = (block for block in core_blocks(offer) if isinstance(block, Table))
+    table = ports_table(offer_source(offer, ENGLISH, edition="bill"), offer.design)
     assumed = {run.network for run in offer.design.assumed_cabling} - {run.network for run in offer.design.cabling}
     assert assumed
-    assert {row.cells[1] for row in table.rows if str(row.cells[0]).lower() in assumed} == {"not known"}
+    ports = [row.cells[1] for row in table.rows if str(row.cells[0]).lower() in assumed]
+    assert ports
+    assert all(cell.endswith("Gbit/s required") for cell in ports)
 
 
 def test_hardware_without_vms_ends_at_what_is_available() -> None:

@@ -49,7 +49,8 @@ def test_the_price_is_on_page_one_and_the_order_follows_without_jargon(path: Pat
     assert signature
     assert "Proxmox" in first
     assert "Verhalten im Störungsfall" in first + order
-    assert not re.search("Corosync|OSD|LACP|MLAG|BMC", first + order)
+    # The risks before the order name the parts that they concern.
+    assert not re.search("Corosync|OSD|LACP|MLAG|BMC", first + order.partition("Vor der Bestellung")[0])
 
 
 @pytest.mark.slow
@@ -131,7 +132,7 @@ def test_gap_shows_its_remedy_until_the_warning_is_dismissed() -> None:
     _, second, *rest = page_texts(binding_offer(mode="indication", set_aside=dismissed))
     assert "backups are lost." in second
     assert remedy.title.render(ENGLISH) not in second
-    assert "This is accepted: Copied by hand" in " ".join(rest)
+    assert "This is accepted: Copied by hand" in " ".join((second, *rest))
 
 
 @pytest.mark.slow

@@ -77,15 +77,14 @@ def test_sizing_is_page_two_and_no_page_has_a_single_item(guests):
     assert 1 not in [len(re.findall(r"\b\d\d\.\d{4}\b", page)) for page in pages]
 
 
-def test_a_crowded_first_page_drops_the_port_lines_and_keeps_the_picture():
+def test_a_crowded_first_page_keeps_the_key_facts_and_moves_the_picture():
     deal = deal_of(150, "licences", backup__offsite="one-way", backup__tape=True, workload__growth_percent_per_year=5)
     deal.answer({"customer.name": "Imaginary Instruments Ltd"}).propose_services()
     deal.terms(vendor="Fictional Systems Ltd", address="2 Sample Road\nSampletown", tax_number="DE000000000")
     deal.answer({"offer.contact.name": "Alex Sample"})
     first, second, *_ = pages_of(deal)
-    assert all(words in first for words in ("Switch 1", "Node 1", "Ceph keeps 3 copies", "Total, gross"))
-    assert "Ports:" not in first
-    assert "Network ports of each node" in second
+    assert all(words in first for words in ("150 VMs", "TiB usable", "TiB raw", "If a node fails", "Total, gross"))
+    assert all(words in second for words in ("Switch 1", "Node 1", "Ceph keeps 3 copies"))
 
 
 @pytest.mark.parametrize("guests", [3, 12, 40, 150])

@@ -26,7 +26,7 @@ def test_a_cut_link_with_a_tie_breaker_node_promises_no_survivor():
     [cut] = [failure for failure in offer.sized.failures if failure.devices == ("site-link",)]
     assert "all nodes may reset" in str(cut.works.evidence)
     assert "VMs keep running" not in str(cut.works.evidence)
-    assert rows(offer)["All routes between the sites are cut"].startswith("The sites may not agree")
+    assert rows(offer)["All routes between the sites are cut"].startswith("Although both sites reach the witness")
 
 
 @pytest.mark.slow

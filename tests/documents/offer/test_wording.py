@@ -149,7 +149,7 @@ def test_offer_lists_exclusions_and_customer_prerequisites() -> None:
         update={"offer": project.offer.model_copy(update={"positions": tuple(custom_positions)})}
     )
     with_work = document_texts(offer_document(make_offer(project, assessment, on=DAY), ENGLISH))
-    assert not any("migration of your VMs" in text for text in with_work)
+    assert "The migration of your VMs" in with_work
     assert "Installation" in with_work
     ports = next(text for text in with_work if re.match(r"\d+\s×\s\d+\sGbit/s.*for management", text))
     design = assessment.best.design  # type: ignore[union-attr]

@@ -132,6 +132,7 @@ DEALS = {
     "ceph-ports": lambda: deal_of(300, preferences__drives_per_node=8),
 }
 REWORDED = {
+    "backup": "Lost data cannot be restored.",
     "drives": "Its data is lost unless it has been backed up.",
     "failover": "They run again after the repair.",
     "offsite": "Both your data and its backups could be destroyed.",

@@ -179,7 +179,8 @@ def test_unanswered_refinements_are_no_problem() -> None:
     ("minutes", "words"),
     [
         (3, "about 3 minutes"),
-        (150, "about 2 hours"),
+        (149, "about 2 hours"),
+        (150, "about 3 hours"),
         (1380, "about 23 hours"),
         (1440, "about a day"),
         (39 * 60 + 41, "about 40 hours"),
