@@ -21,6 +21,8 @@ _NO_BACKUP = {
     "de": r"keine (neue )?(Daten)?sicherung|Datensicherung (ist )?nicht enthalten|Ihre (\w+ )?Datensicherung",
 }
 _SHORTEST_PARAGRAPH = 40
+_RESTORE_WORDS = r"^(?!.*redundan).*(restor|wiederherst|wieder her\b)"
+"""Ceph restores its redundancy without a backup."""
 _FAILOVER_WORDS = r"failover|restart|takes? over|übernimmt|neu starten|starten neu"
 
 
@@ -30,7 +32,7 @@ def _absent_subjects(offer):
     clusters = [cluster.design for cluster in design.clusters]
     has_failover = design.standby is not None or any(cluster.compute.plans_failure for cluster in clusters)
     subjects = {
-        r"restor|wiederherst|wieder her\b": design.includes_backup or design.relies_on_existing_backup,
+        _RESTORE_WORDS: design.includes_backup or design.relies_on_existing_backup,
         r"cluster": any(cluster.node_count > 1 for cluster in clusters),
         _FAILOVER_WORDS: has_failover,
         r"containers|\d Container": any(group.kind == "container" for group in offer.project.workload.groups),
@@ -52,7 +54,10 @@ def _statements(offer, language, passages):
     """Yield the passages that describe the offered deal: no option, and nothing that a later revision compares."""
     options = _option_texts(offer, language)
     services = [line.text.render(language) for line in offer.lines if line.own and line.unit == "day"]
+    has_changes = any(passage.section == "solution" for passage in passages)
     for passage in passages:
+        if has_changes and passage.section == "front":
+            continue
         if passage.section in (*_OPTION_SECTIONS, *_LATER_SECTIONS) or passage.kind == "headline":
             continue
         if not any(text in f"{passage.label} {passage.text}" for text in (*options, *services)):
