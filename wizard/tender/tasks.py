@@ -147,10 +147,11 @@ def growth_tasks(answers: Sequence[Answer], offer: Offer) -> Iterator[BidTask]:
 
 def price_tasks(offer: Offer, language: Language) -> Iterator[BidTask]:
     """Yield what other offers print and a bid does not, because a buyer could read it as a reservation."""
-    for item in excluded_items(offer_source(offer, language)):
+    source = offer_source(offer, language)
+    for item in excluded_items(source):
         yield BidTask("price", item, Text("Not included"), "prices")
     work = [fact for fact in bid_facts(offer) if fact.subject in ("installation", "migration")]
-    if any(line.counted and line.group == "services" for line in offer.lines):  # The exclusions then name neither.
+    if source.facts.has_unnamed_work:  # The exclusions then name neither.
         is_needed = {"installation": True, "migration": bool(offer.assessment.demand.guests)}
         absent = (fact for fact in work if is_absent(fact) and is_needed[fact.subject])
         yield from (BidTask("price", fact.label, Text("Not included"), "prices") for fact in absent)
