@@ -5,7 +5,7 @@ Text in blocks is already translated; numbers stay typed until a renderer format
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass, field
 from datetime import date
 from decimal import Decimal
@@ -113,6 +113,8 @@ class Column:
     strong: bool = False
     is_framed: bool = False
     """Whether it is the chosen one of the columns that a table compares."""
+    is_tinted: bool = False
+    """Whether it has the new values of a comparison. The rows' ``emphasis`` applies to it."""
     gutter: float = 0.0
     """Free space at its right edge in the PDF, which keeps two columns of sentences apart [pt]."""
 
@@ -130,6 +132,8 @@ class Row:
     """A second, quiet line in one cell."""
     second_note: str = field(default="", kw_only=True)
     """A further quiet line below the note."""
+    emphasis: tuple[str, ...] = field(default=(), kw_only=True)
+    """The parts of the tinted column's text that are bold, in their order."""
     keep_with_previous: bool = False
     """Whether no page may begin with this row. That always holds for a sum, and after a heading."""
 
@@ -318,6 +322,16 @@ class Document:
     stamp: str = ""
     """A warning at the top of every page, such as “Draft”."""
     paper_size: PaperSize = "a4"
+
+
+def emphasised_runs(text: str, parts: Iterable[str]) -> Iterator[tuple[str, bool]]:
+    """Split a text at some of its parts, which come in their order, and say of each run whether it is one of them."""
+    for part in parts:
+        before, found, after = text.partition(part) if part else (text, "", "")
+        if found:
+            yield from ((before, False), (found, True))
+            text = after
+    yield text, False
 
 
 def labelled_table(rows: Iterable[Row], title: str = "") -> Table:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Sequence
 from itertools import accumulate
 from typing import Any, NamedTuple
 
@@ -13,6 +14,7 @@ from reportlab.platypus import Flowable, Paragraph
 from reportlab.platypus.paraparser import ParaFrag
 
 from wizard.documents import fonts
+from wizard.documents.blocks import emphasised_runs
 from wizard.documents.formatting import NBSP
 from wizard.documents.pdf.tags import StructElement, TaggedCanvas, tag_content
 
@@ -157,14 +159,14 @@ def build_paragraph(
     colour: Color | None = None,
     link: LinkTarget | None = None,
     repeated: bool = False,
-    emphasis: tuple[str, ParagraphStyle] | None = None,
+    emphasis: tuple[Sequence[str], ParagraphStyle] | None = None,
 ) -> TaggedParagraph:
-    """Return a tagged paragraph of ``content`` for a line width of ``width``, with one part in another style."""
+    """Return a tagged paragraph of ``content`` for a line width of ``width``, with some parts in another style."""
     runs = [(content, style)]
     # Right-to-left text is wrapped as a whole.
-    if emphasis is not None and emphasis[0] in content and not fonts.has_right_to_left(content):
-        before, _, after = content.partition(emphasis[0])
-        runs = [(before, style), emphasis, (after, style)]
+    if emphasis is not None and not fonts.has_right_to_left(content):
+        parts, bold = emphasis
+        runs = [(text, bold if is_bold else style) for text, is_bold in emphasised_runs(content, parts)]
     frags = [frag for text, run_style in runs if text for frag in _build_fragments(text, run_style, colour, width)]
     if not frags:
         frags = [_build_fragment("", style.fontName, style, colour, broken=False)]

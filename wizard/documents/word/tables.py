@@ -8,7 +8,7 @@ from typing import Any
 from docx.shared import Pt
 
 from wizard.documents import fonts
-from wizard.documents.blocks import Column, Row, Table, format_cell, plain_widths
+from wizard.documents.blocks import Column, Row, Table, emphasised_runs, format_cell, plain_widths
 from wizard.documents.page_theme import BODY_SIZE, CELL_PADDING, TEXT_WIDTH
 from wizard.documents.word.styles import RULED_TABLE, add_styled_text, xml_element
 from wizard.model.values.text import Language
@@ -63,14 +63,25 @@ def add_table_block(file: Any, block: Table, language: Language, fill: str) -> N
         cells = [[(text, _cell_style(column, row))] for text, column in zip(row_texts, block.columns, strict=False)]
         for note in filter(None, (row.note, row.second_note)):
             cells[min(block.note_column, len(cells) - 1)].append((note, "Cell Quiet"))
-        add_row(
+        added = add_row(
             table,
             *cells,
             fill=fill if row.role in ("group", "total") else "",
             keep_with_next=following is not None and (block.keep_together or following.stays_with(row)),
         )
+        if row.emphasis:
+            tinted = next(number for number, column in enumerate(block.columns) if column.is_tinted)
+            _emphasise(added.cells[tinted].paragraphs[0], row.emphasis)
     if block.caption:
         add_styled_text(file.add_paragraph(), block.caption, "Caption")
+
+
+def _emphasise(paragraph: Any, parts: Sequence[str]) -> None:
+    runs = list(emphasised_runs(paragraph.text, parts))
+    paragraph.clear()
+    for text, is_bold in runs:
+        if text:
+            paragraph.add_run(text).bold = is_bold or None
 
 
 def _row_texts(block: Table, row: Row, language: Language) -> list[str]:
