@@ -2,16 +2,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator
 from fractions import Fraction
-from typing import Final
+from typing import Final, Literal, NamedTuple
 
 from wizard.documents.offer.loss_words import describe_slow_link, describe_uncovered_vms
 from wizard.documents.offer.site_names import at_any_cluster
 from wizard.model.labels.names import lost_time
 from wizard.model.results.backup_coverage import describe_vms_without_backup
 from wizard.model.results.deal_facts import DealFacts, severity_of
-from wizard.model.results.design import SiteDesign
 from wizard.model.results.pools import describe_room, lowers_storage
 from wizard.model.results.server_failure import ServerFailure
 from wizard.model.results.site_facts import LossOutcome, SiteFacts, SiteLoss
@@ -30,21 +29,39 @@ _WORSE_OUTCOMES: Final[dict[LossOutcome, Text]] = {
 }
 
 
+class WorseFact(NamedTuple):
+    """A promise that has become weaker."""
+
+    subject: Literal["main site", "other site", "protection", "attack"]
+    text: Text
+
+
 def describe_worse_facts(before: DealFacts, after: DealFacts) -> list[Text]:
     """Return a sentence for each promise on failures, backups or capacity that ``after`` weakens."""
+    return [fact.text for fact in worse_facts(before, after)]
+
+
+def worse_facts(before: DealFacts, after: DealFacts) -> Iterator[WorseFact]:
+    """Yield what ``after`` weakens, and what that concerns."""
     pairs = list(_matching_sites(before, after))
-    clusters_by_sentence: dict[tuple[Text, Text], list[SiteDesign]] = {}
+    sites_by_sentence: dict[tuple[Text, Text], list[SiteFacts]] = {}
     for old, new in pairs:
         sentences = [(_SERVER_FAILS, text) for text in _worse_server_failure(old.server_failure, new.server_failure)]
         sentences += ((_SITE_FAILS, text) for text in _worse_site_loss(old.site_loss, new.site_loss))
         for sentence in sentences:
-            clusters_by_sentence.setdefault(sentence, []).append(new.cluster)
-    texts = []
-    for (event, text), clusters in clusters_by_sentence.items():
-        if len(clusters) < len(pairs):
-            event = Text("{event} ({where})", event=event, where=at_any_cluster(clusters))
-        texts.append(text.filled(event=event))
-    return [*texts, *_worse_protection(before, after), *_less_storage(pairs), *_worse_limit(before, after)]
+            sites_by_sentence.setdefault(sentence, []).append(new)
+    for (event, text), sites in sites_by_sentence.items():
+        if len(sites) < len(pairs):
+            event = Text("{event} ({where})", event=event, where=at_any_cluster([site.cluster for site in sites]))
+        is_main = any(site is after.main_site for site in sites)
+        yield WorseFact("main site" if is_main else "other site", text.filled(event=event))
+    yield from (WorseFact("protection", text) for text in _worse_protection(before, after))
+    if before.backup.survives_attack and after.backup.is_sold and not after.backup.survives_attack:
+        yield WorseFact("attack", Text("An attacker could delete the backups too."))
+    for old, new in pairs:
+        if (less := _less_storage(old, new, names_site=len(pairs) > 1)) is not None:
+            yield WorseFact("main site" if new is after.main_site else "other site", less)
+    yield from (WorseFact("main site", text) for text in _worse_limit(before, after))
 
 
 def _matching_sites(before: DealFacts, after: DealFacts) -> Iterator[tuple[SiteFacts, SiteFacts]]:
@@ -111,23 +128,19 @@ def _worse_protection(before: DealFacts, after: DealFacts) -> Iterator[Text]:
         yield describe_slow_link(new.slow_link)
     elif old.survives_site and not new.survives_site:
         yield Text("The backups have no off-site copy.")
-    if old.survives_attack and not new.survives_attack:
-        yield Text("An attacker could delete the backups too.")
     if old.is_sold and new.vms_left_out > old.vms_left_out:
         yield from filter(None, [describe_vms_without_backup(new.vms_left_out)])
 
 
-def _less_storage(pairs: Sequence[tuple[SiteFacts, SiteFacts]]) -> Iterator[Text]:
-    for old_site, new_site in pairs:
-        old = old_site.cluster.design.storage
-        new = new_site.cluster.design.storage
-        if not lowers_storage(old, new):
-            continue
-        text = Text("Usable storage is then {new} instead of {old}.")
-        if len(pairs) > 1:
-            where = at_any_cluster([new_site.cluster])
-            text = Text("Usable storage {where} is then {new} instead of {old}.", where=where)
-        yield text.filled(old=describe_room(old), new=describe_room(new))
+def _less_storage(before: SiteFacts, after: SiteFacts, *, names_site: bool) -> Text | None:
+    old = before.cluster.design.storage
+    new = after.cluster.design.storage
+    if not lowers_storage(old, new):
+        return None
+    text = Text("Usable storage is then {new} instead of {old}.")
+    if names_site:
+        text = Text("Usable storage {where} is then {new} instead of {old}.", where=at_any_cluster([after.cluster]))
+    return text.filled(old=describe_room(old), new=describe_room(new))
 
 
 def _worse_limit(before: DealFacts, after: DealFacts) -> Iterator[Text]:
