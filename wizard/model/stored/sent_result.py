@@ -72,10 +72,16 @@ def _read_result(project: Project) -> Offer | Text | None:
     return _checked_result(project.revisions[-1])
 
 
+def sent_result(sent: Revision) -> Offer | None:
+    """Return the offer of a revision in the vendor's view, if its result is stored and can be used."""
+    result = _checked_result(sent) if sent.result else None
+    return replace(result, project=sent.asked) if isinstance(result, Offer) else None
+
+
 def sent_design(sent: Revision) -> Design | None:
     """Return the design that a revision offered, if its result is stored and can be used."""
-    result = _checked_result(sent) if sent.result else None
-    return result.design if isinstance(result, Offer) else None
+    result = sent_result(sent)
+    return None if result is None else result.design
 
 
 def _checked_result(sent: Revision) -> Offer | Text | None:
