@@ -3,14 +3,17 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
+from decimal import Decimal
 from itertools import pairwise
 from typing import Any
 
 from wizard.documents.blocks import Block, Heading, NoteBlock, Paragraph, Row, Table, format_cell
 from wizard.documents.drawings.scene import PALETTE
+from wizard.documents.workbook.styles import MONEY_FORMAT
 from wizard.documents.workbook.writer import WorkbookWriter, Worksheet
 
 _HEADER_STYLE: dict[str, Any] = {"bold": True, "font_color": PALETTE["paper"], "bg_color": PALETTE["accent"]}
+_BODY_STYLE: dict[str, Any] = {"bottom": 1, "bottom_color": PALETTE["line"]}
 _GROUP_STYLE: dict[str, Any] = {"bold": True, "bg_color": PALETTE["accent-soft"]}
 
 
@@ -51,7 +54,15 @@ class BlockWriter:
                 title = " · ".join(filter(None, texts))
                 self._write_row([title], **_GROUP_STYLE)
             else:
-                self._write_row(texts, bottom=1, bottom_color=PALETTE["line"])
+                self._write_row(texts, **_BODY_STYLE)
+                self._write_amount(row)
+
+    def _write_amount(self, row: Row) -> None:
+        """Replace the text of the last row's amount by its number, so that it can be added up."""
+        amount = row.cells[-1]
+        column = self._edges[len(row.cells) - 1]
+        if isinstance(amount, Decimal) and column + 1 == self._edges[-1]:
+            self._book.write_number(self._sheet, self.row - 1, column, amount, MONEY_FORMAT, **_BODY_STYLE)
 
     def _cell_texts(self, table: Table, row: Row) -> list[str]:
         language = self._book.source.formatter.language
