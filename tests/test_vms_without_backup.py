@@ -15,7 +15,6 @@ from tests.support.importers.imported_projects import project_with_standby
 from wizard.documents.pdf import pdf
 from wizard.documents.proofs.collect import collect_proofs
 from wizard.documents.workbook import workbook
-from wizard.flow.export.answer_changes import describe_customer_changes
 from wizard.flow.installation.plan import build_handover_plan
 from wizard.flow.inventory.vm_choice import TickList, backup_coverage, standby_coverage, with_vms_left_out
 from wizard.flow.offers import make_offer
@@ -137,8 +136,6 @@ def test_imported_vms_are_chosen_one_by_one_and_a_revision_counts_them():
     chosen = with_vms_left_out(project, {"app1", "line0"}, ENGLISH, "backup")
     assert (TickList(chosen, "backup").left_out, backup_coverage(chosen)) == ({"app1", "line0"}, (7, 2))
     assert TickList(chosen).left_out == TickList(project).left_out
-    changes = [plain(text) for text in describe_customer_changes(project, chosen, {}, has_site_rows=False)]
-    assert changes == ["Backup: covers 7 of 9 VMs (previously 9)"]
     assert with_vms_left_out(chosen, set(), ENGLISH, "backup") == project
 
 

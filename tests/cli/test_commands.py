@@ -365,7 +365,7 @@ def test_sent_revision_is_frozen_and_the_next_lists_the_changes(tmp_path):
 
     text = pdf_text(Path(result.stdout.splitlines()[1]).read_bytes())
     assert "Changes since revision A" in text
-    assert "400 VMs instead of" in text
+    assert "400 VMs" in text.partition("What has changed")[2][:200]
 
 
 @pytest.mark.slow

@@ -9,8 +9,8 @@ from tests.support.deals import deal_of
 from tests.support.documents.example_documents import document_texts
 from wizard.documents.offer.document import offer_document
 from wizard.documents.offer.key_facts import key_facts
-from wizard.flow.export.bill_changes import with_changes_since_revision
 from wizard.flow.export.copies import copy_for_new_customer
+from wizard.flow.export.revision_changes import with_changes_since_revision
 from wizard.flow.offer.seller_texts import introduction_for, reason_for
 from wizard.flow.offer.service_scope import sold_services
 from wizard.flow.offers import make_offer
@@ -91,13 +91,12 @@ def test_a_revisions_rows_add_up_to_the_cent(guests):
     deal.answer({"workload.groups.0.count": guests, "budget.subscription_years": 4, "preferences.ups": True})
     deal.apply(price_subscription("pve", "premium", deal.pricer).project)
     offer = customer_offer(deal)
-    assert len(offer.change_summary) <= 6
     assert sum(row.net for row in offer.change_summary) == deal.total - sent
     answers = [str(answer) for answer in offer.changed_answers]
-    assert answers[0] == f"{guests} VMs instead of 8"
-    assert [answer for answer in answers if "Subscription for" in answer] == [
-        "Subscription for the nodes from Basic subscription to Premium subscription"
-    ]
+    assert answers[0] == f"Virtual machines: {guests} VMs (before: 8 VMs)"
+    assert "Term: 4 years (before: 3 years)" in answers
+    assert [answer for answer in answers if answer.startswith("Support: ")]
+    assert "further changes" not in printed(deal)
     assert "removed in this revision" not in printed(deal)
 
 

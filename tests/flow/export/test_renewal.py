@@ -50,14 +50,14 @@ def test_changed_offer_is_dated_today(sent):  # noqa: F811
     other_topology = offer_on(sent, PRICES_EXPIRED, topology=other)
     for offer in (discounted, other_topology):
         assert (offer.revision, offer.date, all_prices_expired(offer)) == ("B", PRICES_EXPIRED, True)
-        assert "renewed" not in [str(change.effect) for change in offer.changes]
+        assert "Valid until" not in [str(row.label) for row in offer.revision_changes.summary]
 
 
 def test_renewal_is_the_next_revision_at_todays_price_validity(sent):  # noqa: F811
     renewal = offer_on(sent, PRICES_EXPIRED, renew=True)
     assert (renewal.revision, renewal.date, all_prices_expired(renewal)) == ("B", PRICES_EXPIRED, True)
     assert (renewal.number, renewal.total_net) == (sent.revisions[0].number, sent.revisions[0].total_net)
-    assert [(str(change.effect), change.net) for change in renewal.changes] == [("renewed", 0)]
+    assert [str(row.label) for row in renewal.revision_changes.summary] == ["Valid until"]
     renewed = freeze_revision(sent, renewal, ENGLISH)
     again = offer_on(renewed, PRICES_EXPIRED + timedelta(5))
     assert (again.revision, again.date, again.valid_until) == ("B", PRICES_EXPIRED, renewal.valid_until)

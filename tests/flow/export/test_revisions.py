@@ -1,7 +1,6 @@
 """Sent revisions are immutable; the next revision lists its changes, which add up to the cent."""
 
 from decimal import Decimal
-from fnmatch import fnmatchcase
 from typing import get_args
 
 import pytest
@@ -11,7 +10,6 @@ from hypothesis import strategies as st
 from tests.support.days import DAY
 from tests.support.flow.revisions import PROJECT, SIZER
 from wizard.flow.export.answer_changes import _COMPARED_PER_FIELD, _IGNORED_FIELDS
-from wizard.flow.export.bill_changes import with_changes_since_revision
 from wizard.flow.export.preparing import build_full_offer
 from wizard.flow.export.revisions import (
     freeze_revision,
@@ -19,12 +17,10 @@ from wizard.flow.export.revisions import (
 from wizard.flow.offer import position_edits
 from wizard.flow.offer.position_numbers import assign_position_numbers
 from wizard.flow.offers import make_offer
-from wizard.model.inputs.answers import with_answers
 from wizard.model.inputs.project import Project
 from wizard.model.labels.field_table import FIELDS
 from wizard.model.values.faults import InputFault
 from wizard.model.values.text import ENGLISH
-from wizard.model.values.units import GIB
 from wizard.persistence.projects import read_project, write_project
 
 
@@ -110,24 +106,3 @@ def test_every_answer_has_a_label_for_the_change_list(part: str) -> None:
 
 def test_every_project_section_has_a_label_for_the_change_list() -> None:
     assert Project.model_fields.keys() - {*_COMPARED_PER_FIELD, *_IGNORED_FIELDS} <= FIELDS.keys()
-
-
-@pytest.mark.slow
-@pytest.mark.parametrize(
-    ("path", "before", "after", "change"),
-    [
-        ("preferences.memory_per_node", 256 * GIB, 384 * GIB, "from 256 GiB to 384 GiB"),
-        ("preferences.drive", "ssd-nvme-ri-1.92tb", "ssd-nvme-ri-3.84tb", "from *1.92TB* to *3.84TB*"),
-        ("preferences.vm_gbps", 10, 25, "from 10 Gbit/s to 25 Gbit/s"),
-        ("preferences.topology", None, "hci-ceph", "Hyper-converged Ceph (previously not specified)"),
-        ("workload.growth_percent_per_year", 0, 40, "from 0 % to 40 %"),
-    ],
-)
-def test_changes_name_units_and_parts(path, before, after, change):
-    project = with_answers(PROJECT, {path: before})
-    project = with_answers(freeze_revision(project, build_internal_offer(project), ENGLISH), {path: after})
-    offer = with_changes_since_revision(build_internal_offer(project), project)
-    (answer,) = offer.changed_answers
-    assert fnmatchcase(str(answer).replace("\xa0", " "), f"* {change}")
-    text = " ".join(f"{answer} {one.cause} {one.effect}" for one in offer.changes)
-    assert [id for id in SIZER.catalogue.parts if id in text] == []

@@ -213,11 +213,11 @@ def test_next_revision_keeps_the_hardware_until_it_is_sized_again():
         return offer, {str(change.effect) for change in offer.changes}
 
     repriced, changes = next_offer(with_next_revision(project, "same-hardware"))
-    assert (repriced.design.configuration, changes) == (sent.configuration, {"new price"})
+    assert (repriced.design.configuration, changes) == (sent.configuration, {"The same, at a new price"})
     assert next_offer(change_terms(project, discount_percent=Decimal(3)))[0].design.configuration == sent.configuration
     resized, changes = next_offer(with_next_revision(project, "size-again"))
     assert resized.total_net < repriced.total_net
-    assert any(effect.endswith("removed") for effect in changes)
+    assert any("(before: " in effect for effect in changes)
 
     frozen = freeze_revision(with_next_revision(project, "size-again"), resized, ENGLISH)
     assert (frozen.next_revision, offer_of(frozen).revision, offer_of(frozen).total_net) == (

@@ -12,7 +12,6 @@ from tests.support.documents.blocks import blocks_by_heading, fact_lines, with_p
 from tests.support.estates import estate_with_branch, vm
 from tests.support.importers.imported_projects import project_with_standby
 from tests.support.importers.inventories import build_inventory
-from wizard.flow.export.answer_changes import describe_customer_changes
 from wizard.flow.inventory.regrouping import with_own_rows, with_vm_choices
 from wizard.flow.inventory.updating import update_from_import
 from wizard.flow.inventory.vm_choice import TickList, standby_coverage, with_vms_left_out
@@ -137,16 +136,3 @@ def test_the_offer_states_the_same_counts(project):
     table = sections["workload"][0]
     rows = [(row.cells[1], row.cells[-1]) for row in table.rows]
     assert rows == [(1, "no"), (5, "yes"), (1, "no"), (1, "no"), (2, "yes")]
-
-
-def test_a_revision_counts_the_chosen_vms_and_names_none(project):
-    def changes(after):
-        return [
-            with_plain_spaces(str(text)) for text in describe_customer_changes(project, after, {}, has_site_rows=False)
-        ]
-
-    chosen = choose(project, {"app1", "line0"})
-    assert changes(chosen) == ["Standby site: takes over 7 of 9 VMs (previously 6)"]
-    assert changes(with_answer(chosen, "workload.groups.0.vcpus", 13)) == [*changes(chosen), "VMs changed"]
-    swapped = choose(project, {"app1", "line0", "line1"})
-    assert changes(swapped) == ["Standby site: takes over a different selection, still 6 of 9 VMs"]

@@ -101,7 +101,10 @@ def test_next_revision_names_the_replacement_solution(first, then):
     assert build_offer_for(sent).revision == "A"
     after = build_offer_for(sent.model_copy(update={"existing": extension_project(**then).existing}))
     assert sum(change.net for change in after.changes) == after.total_net - before.total_net
-    assert any(("2 added" if "way" in then else "instead of") in str(change.effect) for change in after.changes)
+    (nodes,) = (row for row in after.revision_changes.details if str(row.label) == "Nodes")
+    sells_nodes = "Not included" not in str(nodes.after)
+    assert sells_nodes == bool(then)
+    assert (nodes.net > 0) == sells_nodes
 
 
 @pytest.mark.slow

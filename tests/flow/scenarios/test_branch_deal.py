@@ -8,7 +8,7 @@ from tests.support.documents.reading import pdf_pages
 from tests.support.engine.sites import servers
 from wizard.documents.offer.site_names import at_any_cluster
 from wizard.documents.pdf import pdf
-from wizard.flow.export.bill_changes import with_changes_since_revision
+from wizard.flow.export.revision_changes import with_changes_since_revision
 from wizard.flow.project.branch_standby import with_branches_covered
 from wizard.flow.scenarios.site_choices import RowPrice, row_change
 from wizard.flow.scenarios.site_rows import describe_other_changes, site_row
@@ -63,7 +63,7 @@ def test_a_revision_with_hourly_backups_says_only_what_changed(deal):
     text = " ".join(" ".join(pdf_pages(pdf(offer, ENGLISH, edition="offer"))).split())
     for true in (
         "The standby site takes over 24 of 60 VMs.",
-        "hourly instead of daily",
+        "Backup Daily, without a copy Hourly, with a copy on a second server",
         "At least 4 Mbit/s for backups",
         "If a server fails at Shop or Depot",
     ):

@@ -4,7 +4,7 @@ import pytest
 
 from tests.support.deals import deal_of
 from tests.support.prices.partner_files import WHOLE_QUOTE
-from wizard.flow.export.bill_changes import with_changes_since_revision
+from wizard.flow.export.revision_changes import with_changes_since_revision
 from wizard.flow.scenarios.budget_answer import answer_budget
 from wizard.flow.scenarios.budget_ways import find_budget_ways
 from wizard.model.parts.node_group import is_quoted
@@ -49,8 +49,9 @@ def test_a_revision_says_what_changed_in_a_server():
     deal = deal_of(30).type_server_price(20_000).send()
     before = deal.hardware.clusters[0].groups[0].memory_bytes // GIB
     after = deal.plus("memory_per_node").hardware.clusters[0].groups[0].memory_bytes // GIB
-    first = with_changes_since_revision(deal.offer, deal.project).changes[0]
-    assert (str(first.cause), str(first.effect)) == ("Each node", f"{after} instead of {before} GiB of memory")
+    first = with_changes_since_revision(deal.offer, deal.project).change_summary[0]
+    effect = str(first.effect).replace("\xa0", " ")
+    assert (str(first.cause), effect) == ("3 nodes, each", f"{after} GiB of memory (before: {before} GiB of memory)")
 
 
 def test_a_new_topology_at_one_of_several_sites_names_that_site():

@@ -4,7 +4,7 @@ from dataclasses import replace
 
 from tests.support.days import DAY
 from tests.support.features import SIZER
-from wizard.flow.export.bill_changes import with_changes_since_revision
+from wizard.flow.export.revision_changes import with_changes_since_revision
 from wizard.flow.export.revisions import freeze_revision
 from wizard.flow.offers import make_offer
 from wizard.model.values.text import ENGLISH

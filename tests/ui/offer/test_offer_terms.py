@@ -29,7 +29,7 @@ from tests.support.ui.offer_totals import (
 from tests.support.ui.person import Person, wait_while
 from tests.support.ui.waiting import has_background_work
 from wizard.documents.signing import SigningCertificate
-from wizard.flow.export.bill_changes import with_changes_since_revision
+from wizard.flow.export.revision_changes import with_changes_since_revision
 from wizard.flow.offer.grid import all_rows
 from wizard.flow.offer.position_edits import add_position, change_terms
 from wizard.flow.project.answers import validated_copy
@@ -236,14 +236,14 @@ def test_a_sent_revision_is_frozen_and_the_next_lists_its_changes(person: Person
     assert label_text(person, "revision-state") == "Revision B is a draft. Changes since A:"
     assert "Saved: " not in person.words(person.window), "they are those of revision A"
     offer = with_changes_since_revision(person.session.make_offer(), person.session.project)
-    expected = offer.changes
+    expected = offer.change_summary
     for row, change in enumerate(expected, start=len(offer.changed_answers)):
         if not change.net:
             continue
         text = label_text(person, f"change-{row}")
         sign = 1 if text.startswith("+") else -1
         assert sign * parse_amount(text.lstrip("+−")) == change.net
-    assert "Growth per year from" in person.words()
+    assert "% growth a year (before:" in person.words()
     total = Decimal(offer_json(person.session.project)["total_net"])
     assert total - sent.total_net == sum(change.net for change in expected)
     assert person.session.project.revisions == saved.revisions

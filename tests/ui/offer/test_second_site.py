@@ -34,9 +34,9 @@ def test_an_early_click_gives_the_priced_project_and_its_changes_take_little_roo
     person.go(StepId.OFFER)
     open_documents(person)
     person.wait()
-    assert "4 nodes at 2 sites instead of 3 nodes at 1 site" in person.words().replace("\xa0", " ")
+    assert "Site 2 · 2 nodes" in person.words().replace("\xa0", " ")
     assert person.window.findChild(RevisionsRow).height() < 110
     assert not person.found(QLabel, "open-change-1").font().bold()
     person.window.findChild(RevisionsRow).findChild(LinkedSection).button.click()
     person.wait()
-    assert person.words().replace("\xa0", " ").count("4 nodes at 2 sites instead of") == 1
+    assert person.words().replace("\xa0", " ").count("Site 2 · 2 nodes") == 1

@@ -30,6 +30,7 @@ from wizard.model.values.text import Text
 
 FactSubject = Literal["vms", "capacity", "node", "site", "existing"]
 FACTS_PER_ROW = 4
+FAILOVER_TIME = Text("They run again after {time}.")
 
 
 class KeyFact(NamedTuple):
@@ -218,7 +219,7 @@ def _failover_fact(facts: DealFacts, failover: SiteFailover) -> KeyFact:
         if all(site.is_branch for site in facts.sites_without_failover):
             others = Text("The VMs of the branches have no such failover.")
         uncovered.append(others)
-    time = Text("They run again after {time}.", time=approximate_duration(failover.rto_minutes))
+    time = FAILOVER_TIME.filled(time=approximate_duration(failover.rto_minutes))
     return KeyFact("site", "manual", label, Text("Manual failover"), (start, time, loss, *uncovered))
 
 

@@ -58,7 +58,10 @@ def reference_facts(source: DocumentSource) -> Iterator[Fact]:
     """Yield the replaced revision, and the customer's number, reference and tax number, where given."""
     if earlier := source.offer.changes_since:
         render = source.formatter.render
-        yield Fact(render(Text("Replaces")), render(Text("Rev. {revision}", revision=earlier)))
+        replaced = Text("Rev. {revision}", revision=earlier)
+        if (changes := source.offer.revision_changes) is not None:
+            replaced = Text("Rev. {revision} of {day}", revision=earlier, day=changes.sent_on)
+        yield Fact(render(Text("Replaces")), render(replaced))
     customer = source.offer.project.customer
     for label, value in (
         (Text("Customer number"), customer.number),

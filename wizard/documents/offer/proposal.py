@@ -32,7 +32,7 @@ def proposal_blocks(source: DocumentSource, crowding: Crowding) -> Iterator[Bloc
     render = source.formatter.render
     yield from blocker_notes(source)
     yield from missed_requirement_notes(source)
-    yield from revision_blocks(source, crowding)
+    yield from revision_blocks(source)
     if goal := truncate_line(offer.project.offer.goal, MAX_SENTENCE_LENGTH):
         yield Paragraph(goal, "lead")
     own_words = offer.introduction.strip() if source.has_sellers_language else ""

@@ -2,13 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator
 from typing import Any, Final
 
 from wizard.flow.project.answer_values import format_answer
-from wizard.flow.project.site_layout import SITE_TARGET_PATHS
-from wizard.model.inputs.answers import get_answer, with_answers
-from wizard.model.inputs.project import Availability, Project, Site
+from wizard.model.inputs.project import Project, Site
 from wizard.model.inputs.site_settings import with_site_settings_in_groups
 from wizard.model.labels.field_table import FIELDS
 from wizard.model.labels.names import abbreviate_names, join_texts
@@ -34,84 +32,21 @@ _IGNORED_FIELDS: Final = {
     "kept_for",
 }
 _MAX_NAMED_SITES: Final = 10
-_CUSTOMER_PATHS: Final = frozenset(
-    (
-        "workload",
-        "licences",
-        "sites",
-        "site_links",
-        "availability",
-        "existing",
-        "backup",
-        "air_gapped",
-        "own_mirror_host",
-        "mail_gateways",
-        "own_mail_gateway_hosts",
-        "preferences",
-        "offer.mode",
-        "offer.delivery",
-        "offer.payment",
-        "offer.warranty",
-        "offer.service_terms",
-        "offer.vat_percent",
-        "offer.reverse_charge",
-    )
-)
-"""The sections and fields whose changes an offer lists. The others are the vendor's own, or show in the bill."""
 
 
 def describe_project_changes(before: Project, after: Project) -> tuple[Text, ...]:
     """Return a sentence for each answer that differs between two versions of a project."""
-    return tuple(text for _, text in _answer_changes(before, after, {}))
+    return tuple(_answer_changes(before, after))
 
 
-def describe_customer_changes(
-    before: Project, after: Project, part_names: Mapping[str, Text], *, has_site_rows: bool
-) -> tuple[Text, ...]:
-    """Return a sentence for each changed requirement or term; ``part_names`` has the names by part id.
-
-    With ``has_site_rows``, the offer says elsewhere which sites were added or removed.
-    """
-    # This loads the importers, which a first offer does not need.
-    from wizard.flow.export.coverage_changes import describe_coverage_change, differ_only_in_coverage
-
-    coverage = tuple(describe_coverage_change(before, after))
-    if differ_only_in_coverage(before, after):
-        workload = after.workload.model_copy(update={"groups": before.workload.groups})
-        after = after.model_copy(update={"workload": workload})
-    if has_site_rows:
-        roles = {(site.name, site.role) for site in before.sites}
-        lasting = {site.name for site in after.sites if (site.name, site.role) in roles}
-        # The limits for the loss of a site lapse with that site.
-        lapsed = [path for path in SITE_TARGET_PATHS if get_answer(after, path) is None]
-        before = _without_layout(with_answers(before, dict.fromkeys(lapsed)), lasting)
-        after = _without_layout(after, lasting)
-    return coverage + tuple(
-        text
-        for path, text in _answer_changes(before, after, part_names)
-        if path in _CUSTOMER_PATHS or path.partition(".")[0] in _CUSTOMER_PATHS
-    )
-
-
-def _without_layout(project: Project, sites: set[str]) -> Project:
-    """Return a project, for comparison only, with just some of its sites and the links between those."""
-    changes = {
-        "sites": tuple(site for site in project.sites if site.name in sites),
-        "site_links": tuple(link for link in project.site_links if sites.issuperset(link.between)),
-        "availability": (project.availability or Availability()).model_copy(update={"survive_site_loss": None}),
-    }
-    return project.model_copy(update=changes)
-
-
-def _answer_changes(before: Project, after: Project, part_names: Mapping[str, Text]) -> Iterator[tuple[str, Text]]:
-    """Yield the path and a description of each changed answer."""
+def _answer_changes(before: Project, after: Project) -> Iterator[Text]:
     # The stored trade-offs are no answer. What they change shows in the bill of materials.
     for name, new in after.with_concessions(before.budget.concessions):
         old = getattr(before, name)
         if name in _IGNORED_FIELDS or old == new:
             continue
         if name == "sites" and [site.name for site in old] == [site.name for site in new]:
-            yield from ((name, text) for text in _site_changes(old, new, part_names))
+            yield from _site_changes(old, new)
         elif name in _COMPARED_PER_FIELD:
             unanswered = type(old or new)()
             for field, now in new or unanswered:
@@ -119,9 +54,9 @@ def _answer_changes(before: Project, after: Project, part_names: Mapping[str, Te
                 path = f"{name}.{field}"
                 if was != now:
                     counts = _describe_vm_counts(before, after) if path == "workload.groups" else None
-                    yield path, counts or _describe_change(path, was, now, part_names)
+                    yield counts or _describe_change(path, was, now)
         else:
-            yield name, _describe_change(name, old, new, part_names)
+            yield _describe_change(name, old, new)
 
 
 def _describe_vm_counts(before: Project, after: Project) -> Text | None:
@@ -136,7 +71,7 @@ def _count_running_vms(project: Project) -> int:
     return sum(group.count for group in groups if not group.disks_only)
 
 
-def _site_changes(before: tuple[Site, ...], after: tuple[Site, ...], part_names: Mapping[str, Text]) -> Iterator[Text]:
+def _site_changes(before: tuple[Site, ...], after: tuple[Site, ...]) -> Iterator[Text]:
     """Describe each site whose role, count, HA setting or pins changed; many sites share one sentence."""
     changed = [(old, new) for old, new in zip(before, after, strict=True) if old != new]
     if len(changed) > _MAX_NAMED_SITES:
@@ -147,9 +82,7 @@ def _site_changes(before: tuple[Site, ...], after: tuple[Site, ...], part_names:
         was = _site_fields(old)
         now = _site_fields(new)
         texts = [
-            _describe_change(f"sites.{field}", was[field], now[field], part_names)
-            for field in now
-            if was[field] != now[field]
+            _describe_change(f"sites.{field}", was[field], now[field]) for field in now if was[field] != now[field]
         ]
         yield Text("{site}: {text}", site=new.name, text=join_texts(texts))
 
@@ -159,10 +92,10 @@ def _site_fields(site: Site) -> dict[str, Any]:
     return {**dict(site), **dict(site.preferences), "preferences": None}
 
 
-def _describe_change(path: str, old: Any, new: Any, part_names: Mapping[str, Text]) -> Text:
+def _describe_change(path: str, old: Any, new: Any) -> Text:
     spec = FIELDS.get(path) or FIELDS[path.replace("sites.", "preferences.")]
-    was = format_answer(spec, old, part_names)
-    now = format_answer(spec, new, part_names)
+    was = format_answer(spec, old)
+    now = format_answer(spec, new)
     if was is None or now is None:
         return Text("{name} changed", name=spec.name)
     if old is None or old == "":

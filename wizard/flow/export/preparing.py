@@ -6,7 +6,7 @@ from dataclasses import replace
 from datetime import date
 
 from wizard.flow.costs.yearly_costs import calculate_yearly_costs, runs_out_within
-from wizard.flow.export.bill_changes import with_changes_since_revision
+from wizard.flow.export.revision_changes import with_changes_since_revision
 from wizard.flow.export_options import EVERYTHING, ExportNeeds
 from wizard.flow.installation.schedule import estimate_schedule
 from wizard.flow.offer.defaults import running_defaults
@@ -126,7 +126,7 @@ def _is_stored(offer: Offer, project: Project) -> bool:
 
 def with_additions_of(offer: Offer, completed: Offer) -> Offer:
     """Return an offer with the changes, next expansion, remedies and options of the same offer in another view."""
-    changes = ("changes", "change_summary", "changes_since", "changed_answers")
+    changes = ("changes", "change_summary", "changes_since", "changed_answers", "revision_changes")
     names = (*changes, "comparison", "costs", "expansion", "remedies", "schedule")
     return replace(offer, **{name: getattr(completed, name) for name in names})
 

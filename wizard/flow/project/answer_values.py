@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
 from datetime import date
 from typing import Any, Final
 
@@ -15,7 +14,7 @@ from wizard.persistence.catalogues import bundled_catalogue
 _PART_FIELDS: Final = ("platform", "cpu", "drive", "switch", "backup_platform", "backup_drive")
 
 
-def format_answer(spec: FieldSpec, value: Any, part_names: Mapping[str, Text]) -> Text | None:
+def format_answer(spec: FieldSpec, value: Any) -> Text | None:
     """Return a value as people read it; None if it has no short form."""
     if value is None or value == "":
         return Text("the default")
@@ -25,7 +24,7 @@ def format_answer(spec: FieldSpec, value: Any, part_names: Mapping[str, Text]) -
         return Text("yes") if value else Text("no")
     if spec.path.removeprefix("preferences.") in _PART_FIELDS:
         part = bundled_catalogue().parts.get(value)
-        return part_names.get(value) or (None if part is None else Text("{name:part}", name=part.full_name))
+        return None if part is None else Text("{name:part}", name=part.full_name)
     if isinstance(value, str | date):
         return (spec.choices or {}).get(value) or Text("{value}", value=value)
     if spec.path.endswith("vat_percent"):

@@ -58,7 +58,7 @@ def _single_changes(project: Project) -> Iterator[Change]:
     for path in _LIMITS:
         if path != "preferences.vendor" and differs_from_default(project, path):
             spec = FIELDS[path]
-            value = format_answer(spec, get_answer(project, path), {})
+            value = format_answer(spec, get_answer(project, path))
             answer = spec.label if value is None else Text("{name} {detail}", name=spec.label, detail=value)
             yield Change.of_answers(path, Text("Remove: {answer}", answer=answer), {path: None}, answer)
     groups = project.workload.groups

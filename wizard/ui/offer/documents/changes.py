@@ -10,7 +10,7 @@ from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QGridLayout, QWidget
 
 from wizard.documents.formatting import Formatter, truncate_line
-from wizard.flow.export.bill_changes import with_changes_since_revision
+from wizard.flow.export.revision_changes import with_changes_since_revision
 from wizard.flow.offer.revision_labels import is_renewable, with_next_revision
 from wizard.model.inputs.revisions import revision_with_kept_hardware
 from wizard.model.sales.offer import Offer, OfferChange
@@ -140,18 +140,20 @@ class RevisionsRow(SubjectRow):
 
 def _change_rows(offer: Offer) -> list[_ChangeRow]:
     rows = [_ChangeRow(localise(answer)) for answer in offer.changed_answers]
-    rows += [_row_of(change, offer) for change in offer.changes]
-    if len(offer.changes) > 1 and _difference(offer):
+    rows += [_row_of(change, offer) for change in offer.change_summary]
+    if len(offer.change_summary) > 1 and _difference(offer):
         rows.append(_ChangeRow(tr("In total"), _format_amount(_difference(offer), offer)))
-    elif offer.changes_since and not offer.changes:
+    elif offer.changes_since and not offer.change_summary:
         rows.append(_ChangeRow(tr("Quantities and prices are unchanged.")))
     return rows
 
 
 def _summary_rows(offer: Offer) -> list[_ChangeRow]:
-    """Return the first change, which is that of the sites or servers if there is one, and the total of all."""
-    first = _row_of(offer.changes[0], offer) if offer.changes else _ChangeRow(localise(offer.changed_answers[0]))
-    total = tr("{n:change|changes} in total, listed under More", n=len(offer.changes) + len(offer.changed_answers))
+    """Return the change with the largest amount, and the total of all."""
+    amounts = offer.change_summary
+    largest = max(amounts, key=lambda change: abs(change.net), default=None)
+    first = _ChangeRow(localise(offer.changed_answers[0])) if largest is None else _row_of(largest, offer)
+    total = tr("{n:change|changes} in total, listed under More", n=len(amounts) + len(offer.changed_answers))
     return [
         _ChangeRow(truncate_line(first.text, _MAX_OPEN_CHARACTERS), first.amount),
         _ChangeRow(total, _format_amount(_difference(offer), offer)),
@@ -163,7 +165,7 @@ def _row_of(change: OfferChange, offer: Offer) -> _ChangeRow:
 
 
 def _difference(offer: Offer) -> Decimal:
-    return sum((change.net for change in offer.changes), ZERO)
+    return sum((change.net for change in offer.change_summary), ZERO)
 
 
 def _format_amount(net: Decimal, offer: Offer) -> str:

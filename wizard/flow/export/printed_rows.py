@@ -1,0 +1,167 @@
+"""An offer reduced to rows of cells, so that two revisions are compared by what they print, not by their answers."""
+
+from __future__ import annotations
+
+from collections.abc import Hashable
+from dataclasses import dataclass, field
+from decimal import Decimal
+from typing import Final, Literal, NamedTuple
+
+from wizard.model.labels.names import join_texts
+from wizard.model.sales.revision_changes import ChangedRow, RowKind
+from wizard.model.values.money import ZERO
+from wizard.model.values.text import Text
+
+NOT_INCLUDED: Final = Text("Not included")
+REPRICED: Final = Text("The same, at a new price")
+Weight = Literal["main", "context", "detail", "minor"]
+"""A ``main`` cell is a row's headline, and a ``context`` one accompanies it. A ``detail`` is shown only if it differs.
+A ``minor`` cell is context, but its difference alone is no change."""
+
+
+class Cell(NamedTuple):
+    """One statement of a row."""
+
+    text: Text
+    weight: Weight = "main"
+    follows: str = ""
+    """The cell whose difference already explains that of this one."""
+    figure: Hashable = None
+    """What is compared in place of the words, if these depend on more than the figure."""
+
+
+class RowGroup(NamedTuple):
+    """The rows that share one amount on page 1."""
+
+    key: Hashable
+    label: Text
+    is_at_main_site: bool = False
+
+
+@dataclass(slots=True)
+class PrintedRow:
+    """One fact, term, kind of server or other item of an offer."""
+
+    kind: RowKind
+    label: Text
+    cells: dict[str, Cell] = field(default_factory=dict)
+    net: Decimal = ZERO
+    """Over the whole term; zero if the total does not include it."""
+    section: Text | None = None
+    group: RowGroup | None = None
+    brief: Text | None = None
+    """What it sells in a few words, such as “3 nodes”."""
+    if_missing: Text = NOT_INCLUDED
+    """What the other revision reads if it lacks this row."""
+    are_sentences: bool = False
+    optional_net: Decimal = ZERO
+    """The price of an item outside the total. It is compared, but not shown."""
+    days: Decimal = ZERO
+    """The days of a service."""
+
+
+PrintedRows = dict[Hashable, PrintedRow]
+
+
+class RowPair(NamedTuple):
+    """A row in the sent revision and in the draft. One of the two may be missing."""
+
+    old: PrintedRow | None
+    new: PrintedRow | None
+
+    @property
+    def row(self) -> PrintedRow:
+        """The draft's row, unless it has gone."""
+        row = self.new or self.old
+        assert row is not None
+        return row
+
+    @property
+    def net(self) -> Decimal:
+        """The change in the total."""
+        return (self.new.net if self.new else ZERO) - (self.old.net if self.old else ZERO)
+
+    @property
+    def is_repriced(self) -> bool:
+        """Whether both revisions have the row, at different prices."""
+        if self.old is None or self.new is None:
+            return False
+        return (self.old.net, self.old.optional_net) != (self.new.net, self.new.optional_net)
+
+    def differing_cells(self) -> dict[str, Cell]:
+        """Return the cells that differ, by name. It is empty if only minor ones do."""
+        old = self.old.cells if self.old else {}
+        new = self.new.cells if self.new else {}
+        names = [name for name in new | old if name not in old or name not in new or _differ(old[name], new[name])]
+        cells = {name: cell for name, cell in (old | new).items() if name in names and cell.follows not in names}
+        return cells if any(cell.weight != "minor" for cell in cells.values()) else {}
+
+    def headline_cells(self) -> list[str]:
+        """Return the names of the differing cells that page 1 shows."""
+        differing = self.differing_cells()
+        main = [name for name, cell in differing.items() if cell.weight == "main"]
+        return main or list(differing)
+
+    def in_full(self) -> ChangedRow:
+        """Return both rows with their main and context cells, and the details that differ."""
+        cells = (self.old.cells if self.old else {}) | (self.new.cells if self.new else {})
+        has_both = self.old is not None and self.new is not None
+        differing = self.differing_cells() if has_both else {}
+        return self.with_cells([name for name, cell in cells.items() if cell.weight != "detail" or name in differing])
+
+    def in_brief(self) -> ChangedRow:
+        """Return both rows with only what differs."""
+        main = [name for name, cell in self.row.cells.items() if cell.weight == "main"]
+        return self.with_cells(self.headline_cells() or main[:1])
+
+    def with_cells(self, names: list[str]) -> ChangedRow:
+        """Return both rows with some of their cells."""
+        row = self.row
+        differing = self.differing_cells()
+        before = _join_cells(self.old, names) or row.if_missing
+        after = _join_cells(self.new, names) or row.if_missing
+        news: tuple[Text, ...] = (after,)
+        if self.old is not None and self.new is not None:
+            news = tuple(text for name, text in _shown_texts(self.new, names).items() if name in differing)
+            if not differing and row.kind == "item" and row.group is not None and row.group.key != "discount":
+                after = REPRICED
+                news = (after,)
+        return ChangedRow(row.kind, row.label, before, after, news, self.net, row.section)
+
+
+def _differ(old: Cell, new: Cell) -> bool:
+    if old.figure is not None and new.figure is not None:
+        return old.figure != new.figure
+    # A stored text and a new one are different objects, even if they read the same.
+    return str(old.text) != str(new.text)
+
+
+def _shown_texts(row: PrintedRow, names: list[str]) -> dict[str, Text]:
+    """Return the texts of some cells. Those of a fact start with a capital letter, whichever comes first."""
+    texts = {name: cell.text for name, cell in row.cells.items() if name in names}
+    if texts and row.kind == "fact":
+        first = next(iter(texts))
+        texts[first] = Text("{text:title}", text=texts[first])
+    return texts
+
+
+def _join_cells(row: PrintedRow | None, names: list[str]) -> Text | None:
+    if row is None:
+        return None
+    texts = list(_shown_texts(row, names).values())
+    if not texts and "value" not in row.cells and row.cells:  # Such as the cables that switches replace.
+        return next(iter(row.cells.values())).text
+    if not texts:
+        return Text("None")
+    if row.kind == "item":  # The names of parts have commas of their own.
+        return join_texts(texts, " · ")
+    if not row.are_sentences:
+        return join_texts(texts)
+    if len(texts) > 1 and "value" in names:
+        texts[0] = Text("{text}.", text=texts[0])
+    return join_texts(texts, " ")
+
+
+def paired_rows(before: PrintedRows, after: PrintedRows) -> list[RowPair]:
+    """Return each row of either offer with its counterpart, in the draft's order."""
+    return [RowPair(before.get(key), after.get(key)) for key in after | before]

@@ -1,0 +1,177 @@
+"""Compare what a draft prints with what the last sent revision printed."""
+
+from __future__ import annotations
+
+from collections.abc import Hashable, Iterator, Sequence
+from dataclasses import replace
+from typing import Final
+
+from wizard.documents.package_price import PACKAGE_TITLE
+from wizard.flow.export.printed_facts import fact_rows, term_rows
+from wizard.flow.export.printed_items import item_rows
+from wizard.flow.export.printed_rows import REPRICED, PrintedRows, RowPair, paired_rows
+from wizard.flow.export.printed_sites import ONLY_SITE, PrintedSites
+from wizard.flow.export.revision_summary import summary_rows
+from wizard.flow.offers import make_offer
+from wizard.flow.results.fact_changes import worse_facts
+from wizard.flow.results.spare_growth import with_spare_growth
+from wizard.flow.sizing import bundled_sizer
+from wizard.model.inputs.project import Project, Revision
+from wizard.model.inputs.revisions import project_as_sent, without_revisions
+from wizard.model.sales.offer import Offer, OfferChange
+from wizard.model.sales.offer_facts import offer_facts
+from wizard.model.sales.revision_changes import ChangedRow, RevisionChanges
+from wizard.model.stored.sent_result import sent_result
+from wizard.model.values.money import ZERO
+from wizard.model.values.text import Text
+
+_SUBJECTS_WITHOUT_ROW: Final = ("attack", "other site")
+_GROUP_ORDER: Final = (
+    *("nodes", "main site", "hardware", "further site", "branches"),
+    *("subscriptions", "licences", "services", "other", "discount", "options"),
+)
+_GROUP_RANKS: Final[dict[Hashable, int]] = {key: rank for rank, key in enumerate(_GROUP_ORDER)}
+
+
+def with_changes_since_revision(offer: Offer, project: Project) -> Offer:
+    """Return a draft with its changes since the last revision of the vendor's ``project``.
+
+    The amounts add up to the difference between the two totals. Both views get the same rows, which the customer may
+    read. With a package price only the total has an amount, and with another currency nothing has.
+    """
+    if not offer.draft or not project.revisions:
+        return offer
+    sent = project.revisions[-1]
+    changes = _compare(_sent_offer(project, sent), replace(offer, project=project), sent)
+    if not changes.details and sent.has_expired(offer.date) and without_revisions(project) == sent.asked:
+        until = Text("{day}", day=offer.valid_until)
+        renewal = (ChangedRow("term", Text("Valid until"), Text("{day}", day=sent.valid_until), until, (until,)),)
+        changes = replace(changes, summary=renewal, details=renewal)
+    amounts = [row for row in changes.details if row.kind == "item"]
+    listed = [_as_change(row) for row in amounts]
+    summary = [_as_change(row) for row in changes.summary if row.kind == "item"]
+    if _hides_amounts(project, sent) and sent.currency == offer.currency and offer.total_net != sent.total_net:
+        package = OfferChange(PACKAGE_TITLE, Text("new price"), offer.total_net - sent.total_net)
+        listed.append(package)
+        summary.append(package)
+    others = (_as_change(row) for row in changes.summary if row.kind != "item")
+    return replace(
+        offer,
+        revision_changes=changes,
+        changes_since=sent.label,
+        changes=tuple(listed),
+        change_summary=tuple(summary),
+        changed_answers=tuple(Text("{label}: {text}", label=change.cause, text=change.effect) for change in others),
+    )
+
+
+def _sent_offer(project: Project, sent: Revision) -> Offer:
+    """Return a revision as it was stored, or else rebuilt from its items."""
+    if (stored := sent_result(sent)) is not None:
+        return stored
+    as_sent = project_as_sent(project, sent)
+    assessment = bundled_sizer().size(as_sent, sent.date, offered_only=True)
+    rebuilt = make_offer(as_sent, assessment, on=sent.date, view="internal")
+    return replace(rebuilt, sized=replace(rebuilt.sized, is_rebuilt=True))
+
+
+def _hides_amounts(project: Project, sent: Revision) -> bool:
+    return bool(project.offer.package_price or sent.asked.offer.package_price)
+
+
+def _compare(old: Offer, new: Offer, sent: Revision) -> RevisionChanges:
+    hides_amounts = _hides_amounts(new.project, sent) or sent.currency != new.currency
+    old_items = item_rows(old, PrintedSites(old.design))
+    new_items = item_rows(new, PrintedSites(new.design, old.design))
+    if hides_amounts:
+        # The amount of a single change would reveal the price of its item, or mix two currencies.
+        old_items = _without_amounts(old_items, hides_discount=_hides_amounts(new.project, sent))
+        new_items = _without_amounts(new_items, hides_discount=_hides_amounts(new.project, sent))
+    items = sorted(paired_rows(old_items, new_items), key=_rank)
+    statements = [*_fact_pairs(old, new), *paired_rows(term_rows(old), term_rows(new))]
+    changed_statements = [pair for pair in statements if pair.differing_cells()]
+    changed_items = [pair for pair in items if pair.differing_cells() or pair.is_repriced]
+    amounts = list(summary_rows(items, changed_items))
+    details = [pair.in_full() for pair in (*changed_statements, *changed_items)]
+    if not hides_amounts and (rest := new.total_net - sent.total_net - sum(pair.net for pair in changed_items)):
+        # A rebuilt revision may lack the prices of its items, as in a file that a customer was sent.
+        unexplained = ChangedRow("item", Text("Other prices"), Text("As sent"), Text("new prices"), (), rest)
+        amounts.append(unexplained)
+        details.append(unexplained)
+    return RevisionChanges(
+        sent_on=sent.date,
+        sent_net=sent.total_net,
+        sent_currency=sent.currency,
+        summary=(*(pair.in_brief() for pair in changed_statements), *amounts),
+        details=tuple(details),
+        unchanged=tuple(_unchanged_labels((*statements, *items))),
+        further_losses=() if old.design.is_rebuilt else tuple(_further_losses(old, new)),
+        is_summary_complete=len(amounts) == len(changed_items) and all(map(_is_complete_in_brief, changed_items)),
+    )
+
+
+def _without_amounts(rows: PrintedRows, *, hides_discount: bool) -> PrintedRows:
+    shown = {key: row for key, row in rows.items() if not (hides_discount and key == "discount")}
+    return {key: replace(row, net=ZERO, optional_net=ZERO) for key, row in shown.items()}
+
+
+def _rank(pair: RowPair) -> tuple[int, str]:
+    """Return the order of the items: the main site, the further sites, and then what stands nowhere."""
+    group = pair.row.group
+    assert group is not None
+    if group.key in _GROUP_RANKS:
+        return _GROUP_RANKS[group.key], str(pair.row.section)
+    if group.is_at_main_site:
+        return _GROUP_RANKS["main site"], ""
+    return _GROUP_RANKS["further site"], str(pair.row.section)
+
+
+def _fact_pairs(old: Offer, new: Offer) -> list[RowPair]:
+    if old.design.is_rebuilt:  # Today's rules would decide what it is said to have promised.
+        return []
+    same_load = old.assessment.demand == new.assessment.demand and old.design.configuration == new.design.configuration
+    if same_load and old.spare_growth_percent:
+        new = replace(new, spare_growth_percent=old.spare_growth_percent)
+    else:
+        old = old if old.spare_growth_percent else with_spare_growth(old)
+        new = new if new.spare_growth_percent else with_spare_growth(new)
+    old_rows = fact_rows(old)
+    new_rows = fact_rows(new)
+    # A design with a blocker promises nothing about failures, which is no change of them.
+    if new.design.blockers or old.design.blockers:
+        old_rows = {key: row for key, row in old_rows.items() if key in new_rows}
+        new_rows = {key: row for key, row in new_rows.items() if key in old_rows}
+    return paired_rows(old_rows, new_rows)
+
+
+def _further_losses(old: Offer, new: Offer) -> Iterator[Text]:
+    if old.design.blockers or new.design.blockers:
+        return
+    for loss in worse_facts(offer_facts(old), offer_facts(new)):
+        if loss.subject in _SUBJECTS_WITHOUT_ROW:
+            yield loss.text
+
+
+def _is_complete_in_brief(pair: RowPair) -> bool:
+    is_new_or_gone = pair.old is None or pair.new is None
+    if is_new_or_gone:
+        return pair.row.brief is None
+    return len(pair.headline_cells()) == len(pair.differing_cells())
+
+
+def _unchanged_labels(pairs: Sequence[RowPair]) -> Iterator[Text]:
+    """Yield the label of each equal row, unless a changed row has the same one."""
+    changed = {str(pair.row.label) for pair in pairs if pair.differing_cells() or pair.is_repriced}
+    labels = {str(pair.row.label): pair.row.label for pair in pairs}
+    yield from (label for name, label in labels.items() if name not in changed)
+
+
+def _as_change(row: ChangedRow) -> OfferChange:
+    """Return a row in one line, as the window and the JSON have it."""
+    label = row.label
+    if row.section is not None and row.section != ONLY_SITE and str(row.section) != str(label):
+        label = Text("{label}: {text}", label=row.section, text=label)
+    effect = Text("{now} (before: {was})", now=row.after, was=row.before)
+    if row.after == REPRICED or str(row.after) == str(row.before):
+        effect = row.after
+    return OfferChange(label, effect, row.net)
