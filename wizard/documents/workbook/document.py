@@ -54,7 +54,9 @@ from wizard.documents.workbook.sizing import write_sizing_sheet
 from wizard.documents.workbook.styles import empty_workbook
 from wizard.documents.workbook.supplier_request import write_request_sheet
 from wizard.documents.workbook.text_sheets import (
+    CHANGES_SHEET_TITLE,
     PREREQUISITES_SHEET_TITLE,
+    write_changes_sheet,
     write_parts_sheet,
     write_prerequisites_sheet,
 )
@@ -191,6 +193,7 @@ def _write_offer_sheets(book: WorkbookWriter, *, shows_all: bool, lists_vms: boo
     bill_refs = _write_bill_sheets(book, with_options=with_unnamed)
     if lists_vms:
         write_vm_sheet(book)
+    write_changes_sheet(book)
     write_option_comparison_sheet(book)
     _write_technical_sheets(book, with_unnamed=with_unnamed)
     write_running_costs_sheet(book, bill_refs)
@@ -226,7 +229,7 @@ def _hide_technical_sheets(book: WorkbookWriter) -> list[str]:
     """Leave the commercial sheets visible, and return the names of the others."""
     offer = book.source.offer
     titles = [Text("Summary"), Text("Bill"), Text("Order list"), Text("Sizing"), Text("Internal costing")]
-    titles += (PREREQUISITES_SHEET_TITLE, COMPARISON_TITLE, CASE_TITLE, VM_SHEET_TITLE)
+    titles += (PREREQUISITES_SHEET_TITLE, COMPARISON_TITLE, CASE_TITLE, VM_SHEET_TITLE, CHANGES_SHEET_TITLE)
     if _has_items_outside_total(offer):
         titles.append(Text("Options"))
     visible_names = set(map(book.sheet_name, titles))

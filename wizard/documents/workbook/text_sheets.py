@@ -1,4 +1,4 @@
-"""The sheets that consist of the PDF's blocks: the prerequisites, and the parts without prices."""
+"""The sheets that consist of the PDF's blocks: the prerequisites, the changes, and the parts without prices."""
 
 from __future__ import annotations
 
@@ -6,6 +6,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from wizard.documents.blocks import Block, Table
+from wizard.documents.offer.changes import change_detail_blocks
 from wizard.documents.offer.editions import DEFAULT_CHAPTERS
 from wizard.documents.offer.notices import before_order_section, blocker_notes, missed_requirement_notes
 from wizard.documents.offer.prerequisites import prerequisite_blocks
@@ -15,6 +16,8 @@ from wizard.documents.workbook.writer import WorkbookWriter
 from wizard.model.values.text import Text
 
 PREREQUISITES_SHEET_TITLE = Text("Prerequisites")
+CHANGES_SHEET_TITLE = Text("Changes")
+_CHANGES_WIDTHS = (24, 36, 40, 16)
 _PARTS_WIDTHS = (10, 80, 12)
 _LABEL_WIDTH = 26
 _STATEMENTS_WIDTH = 78
@@ -24,6 +27,13 @@ def write_parts_sheet(book: WorkbookWriter) -> None:
     """Write the items of a document that shows no amounts."""
     if blocks := list(unpriced_parts_chapter(book.source))[1:]:  # The sheet's title replaces the heading.
         _write_sheet(book, Text("Parts and services"), _PARTS_WIDTHS, blocks)
+
+
+def write_changes_sheet(book: WorkbookWriter) -> None:
+    """Write what has changed since the previous revision. A bid is no revision to its buyer."""
+    if book.source.offer.changes_since and not book.source.is_bid:
+        blocks = list(change_detail_blocks(book.source, as_numbers=True))
+        _write_sheet(book, CHANGES_SHEET_TITLE, _CHANGES_WIDTHS, blocks)
 
 
 def write_prerequisites_sheet(book: WorkbookWriter, *, is_brief: bool) -> None:
