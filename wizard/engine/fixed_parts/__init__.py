@@ -6,8 +6,10 @@ One mechanism keeps hardware, whether a change by hand, a button or a sent revis
   are not fixed.
 - ``model/inputs/part_requirements.py`` makes a digest of each part's requirements, without budget and catalogue.
   ``project.kept_for`` stores it; a revision's is derived from its project. ``persistence/earlier_digests.py`` completes
-  the digests of 0.4.0.
+  the digests of earlier versions.
 - ``sources.py`` gives each part its hardware: fixed, else kept or sent while the digest is the same.
+- If only its workload has changed, a sent or priced part starts from its hardware. ``extension.py`` adds what that
+  lacks, and ``pipeline/given_parts.py`` compares the result with a new search. Nothing of this is stored.
 - A server with a typed price that is sized again keeps its model, if that suffices.
 - ``design.py`` puts given servers into their ``ClusterRequest``, and sizes the rest with the usual loop.
 - ``flow/project/stored_hardware.py`` alone stores and releases parts. A supplier's servers are stored as fixed ones.

@@ -2,20 +2,20 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field, replace
 from typing import NamedTuple
 
 from wizard.model.inputs.design_parts import BACKUP_PART, DesignPart, PartState, parts_of
-from wizard.model.inputs.part_requirements import requirement_digests
-from wizard.model.inputs.project import Project, Revision
+from wizard.model.inputs.part_requirements import digests_without_workload, requirement_digests
+from wizard.model.inputs.project import Project
 from wizard.model.inputs.revisions import revision_to_start_from
 from wizard.model.inputs.site_settings import further_clusters
 from wizard.model.inputs.standard import LoweredRules
 from wizard.model.labels.pin_table import main_nodes
 from wizard.model.parts.configuration import ClusterConfiguration, Configuration
 from wizard.model.parts.renaming import rename_configuration
-from wizard.model.sales.lost_prices import whole_server_models
+from wizard.model.sales.lost_prices import has_entered_prices, whole_server_models
 
 
 class Source(NamedTuple):
@@ -84,19 +84,56 @@ def given_parts(project: Project) -> GivenParts:
         return GivenParts(sources, main, priced_models=priced_models)
 
     digests = requirement_digests(project)
-    sent = dict(_sent_parts(project, revision, digests)) if revision else {}
+    sent = _sent_parts(project, digests, requirement_digests)
     if stored is not None and kept_for is not None:
+        offered = _sent_parts(project, digests_without_workload(project), digests_without_workload) if revision else {}
         for part in parts_of(stored):
             named = part.at(main)
             is_unchanged = named in digests and kept_for.requirements.get(part.name) == digests[named]
             if not is_unchanged or named in sources:
                 continue
-            is_as_sent = named in sent and _is_same_in(named, sent[named].hardware, stored, main)
+            is_as_sent = named in offered and _is_same_in(named, offered[named].hardware, stored, main)
             sources[named] = Source("sent" if is_as_sent else "kept", stored)
     for part, source in sent.items():
         sources.setdefault(part, source)
     relaxed = None if kept_for is None else kept_for.relaxed
-    return _without_dependent_parts(GivenParts(sources, main, relaxed, priced_models))
+    return without_dependent_parts(GivenParts(sources, main, relaxed, priced_models))
+
+
+def with_starting_points(given: GivenParts, project: Project) -> GivenParts:
+    """Add the priced and the sent parts of which only the workload has changed. They may have to be extended."""
+    revision = revision_to_start_from(project)
+    if revision is None and (project.kept_for is None or not has_entered_prices(project.offer)):
+        return given
+    main = project.main_cluster
+    digests = digests_without_workload(project)
+    starts = _sent_parts(project, digests, digests_without_workload)
+    stored = project.configuration
+    if stored is not None and project.kept_for is not None:
+        # What was stored before the revision was sent may have been extended or replaced for that revision.
+        predates_revision = revision is not None and _stores_the_same(project, revision.asked)
+        for part in parts_of(stored):
+            named = part.at(main)
+            if named not in digests or project.kept_for.besides_workload.get(part.name) != digests[named]:
+                continue
+            if named in starts and (predates_revision or _is_same_in(named, starts[named].hardware, stored, main)):
+                continue
+            starts[named] = Source("kept", stored)
+    added = {part: source for part, source in starts.items() if part not in given.sources}
+    return without_dependent_parts(replace(given, sources={**given.sources, **added}))
+
+
+def _stores_the_same(first: Project, second: Project) -> bool:
+    return first.kept_for == second.kept_for and first.configuration == second.configuration
+
+
+def sent_hardware(project: Project) -> Configuration | None:
+    """Return the hardware of the revision to start from, under today's site names."""
+    revision = revision_to_start_from(project)
+    if revision is None or (hardware := revision.unedited_configuration or revision.configuration) is None:
+        return None
+    names = _renamed_sites(revision.asked, project)
+    return rename_configuration(hardware, lambda kind, name: names.get(name, name) if kind == "site" else name)
 
 
 def _priced_models(project: Project, earlier: Configuration | None) -> dict[DesignPart, str]:
@@ -136,7 +173,7 @@ def _cluster_of(part: DesignPart, hardware: Configuration, main_cluster: str) ->
     return next(cluster for cluster in hardware.clusters if (cluster.key or main_cluster) == part.cluster)
 
 
-def _without_dependent_parts(given: GivenParts) -> GivenParts:
+def without_dependent_parts(given: GivenParts) -> GivenParts:
     """Leave out automatic switches whose nodes are searched again, and a backup that has no hardware to keep."""
 
     def stays(part: DesignPart, state: PartState) -> bool:
@@ -154,16 +191,17 @@ def _without_dependent_parts(given: GivenParts) -> GivenParts:
 
 
 def _sent_parts(
-    project: Project, revision: Revision, digests: Mapping[DesignPart, str]
-) -> Iterator[tuple[DesignPart, Source]]:
-    """Yield the parts of a revision whose requirements are unchanged, under today's site names."""
+    project: Project, digests: Mapping[DesignPart, str], digests_of: Callable[[Project], Mapping[DesignPart, str]]
+) -> dict[DesignPart, Source]:
+    """Return the parts of the revision to start from that still have these digests, under today's site names."""
+    if (renamed := sent_hardware(project)) is None:
+        return {}
+    revision = project.revisions[-1]
     hardware = revision.unedited_configuration or revision.configuration
-    if hardware is None:
-        return
+    assert hardware is not None
     asked = revision.asked
-    names = _renamed_sites(asked, project)
-    renamed = rename_configuration(hardware, lambda kind, name: names.get(name, name) if kind == "site" else name)
-    sent_digests = requirement_digests(asked)
+    sent_digests = digests_of(asked)
+    parts = {}
     # A part that was fixed then and is not now has been released, which asks for a new search.
     released = asked.fixed_parts
     sent_main = asked.main_cluster
@@ -173,7 +211,8 @@ def _sent_parts(
         today = renamed_part.at(main)
         is_unchanged = as_sent in sent_digests and sent_digests[as_sent] == digests.get(today)
         if is_unchanged and as_sent not in released:
-            yield today, Source("sent", renamed)
+            parts[today] = Source("sent", renamed)
+    return parts
 
 
 def _renamed_sites(before: Project, after: Project) -> dict[str, str]:

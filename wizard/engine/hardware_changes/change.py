@@ -254,3 +254,10 @@ def _reasons_for_differences(
     before: Mapping[str, Any], after: Mapping[str, Any], reasons: Reasons, pin: str
 ) -> dict[str, Text]:
     return {name: reason for name, reason in reasons.items() if name != pin and before.get(name) != after.get(name)}
+
+
+def larger_clusters(edit: ClusterEdit, pin: str) -> Iterator[ClusterEdit]:
+    """Yield the edit with ever larger values of a property, up to its limit."""
+    with suppress(InputFault):
+        while pin in changeable_pins(edit.configuration, edit.index):
+            yield (edit := stepped_cluster(edit, pin, 1))

@@ -6,7 +6,7 @@ from collections.abc import Iterable
 
 from wizard.model.inputs.answers import validated_copy, with_answers
 from wizard.model.inputs.design_parts import DesignPart, KeptFor, cluster_parts, parts_of
-from wizard.model.inputs.part_requirements import requirement_digests
+from wizard.model.inputs.part_requirements import digests_without_workload, requirement_digests
 from wizard.model.inputs.project import Project
 from wizard.model.inputs.standard import LoweredRules
 from wizard.model.parts.configuration import ClusterConfiguration, Configuration
@@ -28,13 +28,9 @@ def release_parts(project: Project, parts: Iterable[DesignPart]) -> Project:
     fixed = project.fixed_parts - released
     kept_for = project.kept_for
     if kept_for is not None:
-        kept = {
-            name: digest
-            for name, digest in kept_for.requirements.items()
-            if DesignPart.named(name).at(main) not in released
-        }
+        kept_for = kept_for.only(lambda name: DesignPart.named(name).at(main) not in released)
         earlier = kept_for.single_site_cluster if released.isdisjoint(cluster_parts(main)) else None
-        kept_for = validated_copy(kept_for, requirements=kept, single_site_cluster=earlier)
+        kept_for = validated_copy(kept_for, single_site_cluster=earlier)
     if not fixed and not (kept_for and kept_for.requirements):
         return without_stored_hardware(project)
     automatic = tuple(part.name for part in parts_of(hardware) if part.at(main) not in fixed)
@@ -74,10 +70,12 @@ def with_kept_hardware(
     fixed = project.fixed_parts | fix
     automatic = [part for part in parts_of(hardware) if part.at(main) not in fixed]
     digests = requirement_digests(project)
+    others = digests_without_workload(project)
     # Going back to one site must not undo a later change by hand.
     is_main_changed = not fix.isdisjoint(cluster_parts(main))
     kept_for = KeptFor(
         requirements={part.name: digests[part.at(main)] for part in automatic if part.at(main) in digests},
+        besides_workload={part.name: others[part.at(main)] for part in automatic if part.at(main) in others},
         waived=relaxed.to_economy,
         reduced=relaxed.to_standard,
         drops_backup_copy=relaxed.drops_backup_copy,
@@ -103,6 +101,5 @@ def without_part_marks(project: Project, clusters: set[str | None]) -> Project:
     if project.automatic is not None:
         changes["automatic"] = tuple(filter(stays, project.automatic))
     if project.kept_for is not None:
-        requirements = {name: digest for name, digest in project.kept_for.requirements.items() if stays(name)}
-        changes["kept_for"] = validated_copy(project.kept_for, requirements=requirements)
+        changes["kept_for"] = project.kept_for.only(stays)
     return validated_copy(project, **changes)

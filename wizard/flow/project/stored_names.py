@@ -64,8 +64,7 @@ def renamed_part_marks(
     if owner.automatic is not None:
         marks["automatic"] = tuple(map(renamed, owner.automatic))
     if owner.kept_for is not None:
-        requirements = {renamed(name): digest for name, digest in owner.kept_for.requirements.items()}
-        marks["kept_for"] = owner.kept_for.model_copy(update={"requirements": requirements})
+        marks["kept_for"] = owner.kept_for.renamed(renamed)
     return marks
 
 

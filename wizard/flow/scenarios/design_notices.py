@@ -21,6 +21,8 @@ class DesignNotice(NamedTuple):
     text: Text | None
     changes: Sequence[PricedChange] = ()
     finding: Finding | None = None
+    is_unfolded: bool = False
+    """Whether it is shown in addition to the gravest notice."""
 
 
 def design_notices(
@@ -29,9 +31,17 @@ def design_notices(
     findings: Sequence[Finding],
     prices: FurtherPrices,
     redesign: PricedChange | None,
+    *,
+    has_lost_prices: bool = False,
 ) -> Iterator[DesignNotice]:
-    """Yield the missed requirements, the open ``findings``, and then what would improve or cheapen the design."""
+    """Yield the missed requirements, the open ``findings``, and then what would improve or cheapen the design.
+
+    With ``has_lost_prices``, the search has replaced priced parts, which the seller must learn before anything else.
+    """
     design = assessment.chosen
+    ways_back = [prices.way_back] if prices.way_back else []
+    if changed_price is not None and has_lost_prices:
+        yield DesignNotice(Level.ADVICE, changed_price, ways_back, is_unfolded=True)
     missed = design.missed_requirements if design else ()
     ways_out = [prices.way_out] if prices.way_out else []
     worded = [finding.text for finding in findings]
@@ -53,11 +63,11 @@ def design_notices(
         yield DesignNotice(finding.level, finding.text, fixes, finding)
     if design is None:
         return
-    if changed_price is not None:
-        yield DesignNotice(Level.ADVICE, changed_price)
     other_design = redesign or prices.suggestion
     if other_design is not None and fit is None:
         yield DesignNotice(Level.ADVICE, other_design.details, [other_design])
+    if changed_price is not None and not has_lost_prices:
+        yield DesignNotice(Level.ADVICE, changed_price, ways_back)
     for fix in prices.fixes:
         if fix.key == "disk" and all(finding.level is Level.ADVICE for finding in fix.mends):
             yield DesignNotice(Level.ADVICE, fix.mends[0].text, [fix])

@@ -17,6 +17,7 @@ from wizard.flow.project.planning_rules import project_rules
 from wizard.flow.scenarios.budget_ways import way_to_requirement
 from wizard.flow.scenarios.conflicts import find_conflicts
 from wizard.flow.scenarios.failure_levels import is_cluster_without_restart
+from wizard.flow.scenarios.priced_hardware import price_way_back
 from wizard.flow.scenarios.remedies import find_remedies
 from wizard.flow.scenarios.remedy_table import REMEDY_RULES
 from wizard.flow.sizing import Sizer
@@ -46,6 +47,8 @@ class FurtherPrices:
     """The less strict answers that clearly lower the price."""
     any_manufacturer: PricedChange | None = None
     """The saving, if the chosen manufacturer has a high surcharge."""
+    way_back: PricedChange | None = None
+    """The return to priced hardware that a new search has replaced."""
 
 
 def further_prices(
@@ -60,6 +63,8 @@ def further_prices(
     prices = FurtherPrices()
     if design is None:
         yield (prices := replace(prices, conflicts=tuple(find_conflicts(pricer))))
+    if (way_back := price_way_back(pricer)) is not None:
+        yield (prices := replace(prices, way_back=way_back))
     has_manufacturer = project.preferences.vendor is not None
     if has_manufacturer:
         yield (prices := replace(prices, fixes=tuple(manufacturer_fixes(pricer, sizer().catalogue))))

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from operator import not_
 from typing import Annotated, Final, Literal, NamedTuple, cast
 
@@ -14,6 +15,7 @@ from wizard.model.values.input_model import InputModel
 
 DesignPartKind = Literal["servers", "switches", "backup"]
 PartName = Annotated[str, Field(pattern=r"^(backup|(servers|switches)(@[\s\S]+)?)$", max_length=2000)]
+_Digests = Annotated[dict[PartName, Annotated[str, Field(max_length=64)]], Field(max_length=2001)]
 PartState = Literal["automatic", "kept", "sent", "fixed"]
 """Where a part's hardware comes from: the search, an earlier action, the last revision, or a change by hand.
 
@@ -70,8 +72,10 @@ def parts_of(configuration: Configuration) -> tuple[DesignPart, ...]:
 class KeptFor(InputModel):
     """What the automatic parts of a stored configuration were chosen for. The program writes it."""
 
-    requirements: Annotated[dict[PartName, Annotated[str, Field(max_length=64)]], Field(max_length=2001)]
+    requirements: _Digests
     """A digest of each part's requirements. The part keeps its hardware until they change."""
+    besides_workload: _Digests = Field(default_factory=dict, exclude_if=not_)
+    """The same without the workload. Until these change, a part of a priced or sent offer starts from its hardware."""
     search: Annotated[str, Field(max_length=64)] = ""
     """Ignored; written by version 0.4.0."""
     waived: Annotated[tuple[StandardRule, ...], Field(max_length=20)] = ()
@@ -89,6 +93,18 @@ class KeptFor(InputModel):
     def relaxed(self) -> LoweredRules:
         """The rules that the budget had lowered."""
         return LoweredRules(self.waived, self.reduced, self.allows_data_loss, self.drops_backup_copy)
+
+    def only(self, stays: Callable[[str], bool]) -> KeptFor:
+        """Return the record of the parts for whose name a function is true."""
+        requirements = {name: digest for name, digest in self.requirements.items() if stays(name)}
+        besides_workload = {name: digest for name, digest in self.besides_workload.items() if stays(name)}
+        return self.model_copy(update={"requirements": requirements, "besides_workload": besides_workload})
+
+    def renamed(self, rename: Callable[[str], str]) -> KeptFor:
+        """Return the record with other names for its parts."""
+        requirements = {rename(name): digest for name, digest in self.requirements.items()}
+        besides_workload = {rename(name): digest for name, digest in self.besides_workload.items()}
+        return self.model_copy(update={"requirements": requirements, "besides_workload": besides_workload})
 
 
 def part_of_pin(pin: str, cluster: str | None) -> DesignPart:

@@ -41,11 +41,22 @@ def requirement_digests(project: Project) -> dict[DesignPart, str]:
     return {part: digest_of(*values) for part, values in part_requirements(project).items()}
 
 
+def digests_without_workload(project: Project) -> dict[DesignPart, str]:
+    """Return the digests of all requirements but the VMs, their growth, and the load of the servers to be replaced."""
+    if project.existing.servers and not project.existing.keep_nodes:
+        project = project.model_copy(update={"existing": project.existing.model_copy(update={"servers": ()})})
+    return {part: digest_of(*values) for part, values in _requirements(project, {}, {}).items()}
+
+
 def part_requirements(project: Project) -> dict[DesignPart, list[Any]]:
     """Return the values that the digest of each part covers."""
     key = (project.workload.groups, default_site_name(project) or "")
     vms = _VM_CACHE.get_or_compute(key, lambda: _vm_digests(project))
     growth = _stated(project.workload, exclude={"groups", "obstacles", "as_of"})
+    return _requirements(project, vms, growth)
+
+
+def _requirements(project: Project, vms: Mapping[str, _SiteVms], growth: object) -> dict[DesignPart, list[Any]]:
     shared = [growth, project.rules]
     requirements: dict[DesignPart, list[Any]] = {BACKUP_PART: [shared, _backup_requirements(project, vms)]}
     further = further_clusters(project)

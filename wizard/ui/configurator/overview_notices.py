@@ -10,6 +10,7 @@ from PySide6.QtWidgets import QHBoxLayout, QVBoxLayout, QWidget
 from wizard.flow.scenarios.design_notices import DesignNotice, design_notices
 from wizard.flow.scenarios.design_prices import FurtherPrices
 from wizard.flow.scenarios.main_findings import open_warnings_and_blockers
+from wizard.flow.scenarios.priced_hardware import has_lost_priced_parts
 from wizard.model.results.assessment import Assessment
 from wizard.model.results.findings import Finding
 from wizard.model.values.judgement import Level
@@ -75,16 +76,27 @@ class OverviewNotices(QWidget):
         if self._assessment is not None:
             design = self._assessment.chosen
             changed = None if design is None else describe_price_changes(self._session, design)
-            yield from design_notices(self._assessment, changed, self._findings, self._prices, self.redesign.prices)
+            project = self._session.assessed_project or self._session.project
+            has_lost_prices = changed is not None and has_lost_priced_parts(project, self._assessment)
+            yield from design_notices(
+                self._assessment,
+                changed,
+                self._findings,
+                self._prices,
+                self.redesign.prices,
+                has_lost_prices=has_lost_prices,
+            )
 
     def _show_rows(self) -> None:
         notices = list(self._notices())
         blockers = [notice for notice in notices if notice.level is Level.BLOCKER]
         others = [] if self._only_blockers else [notice for notice in notices if notice.level is not Level.BLOCKER]
+        on_top = [notice for notice in others if notice.is_unfolded]
+        others = [notice for notice in others if not notice.is_unfolded]
         has_gap = self.gap_notice.frame.isVisibleTo(self)
         unfolded = 0 if blockers or has_gap else 1
         is_open = self.more_button.isChecked()
-        shown = blockers + (others if is_open else others[:unfolded])
+        shown = blockers + on_top + (others if is_open else others[:unfolded])
         self._list.show_notices([(notice.level, localise(notice.text), notice.finding) for notice in shown])
         for row, notice in zip(self.rows, shown, strict=False):
             row.show_changes(notice.changes)
