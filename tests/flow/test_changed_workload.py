@@ -6,12 +6,12 @@ from decimal import Decimal
 import pytest
 
 from tests.support.deals import Deal, deal_of, deal_with_partial_standby, deal_with_replicating_branches, machines
+from wizard.flow.offer.replaced_parts import describe_replaced_parts
 from wizard.flow.scenarios.design_notices import design_notices
 from wizard.flow.scenarios.design_prices import FurtherPrices
-from wizard.flow.scenarios.priced_hardware import has_lost_priced_parts, price_way_back
+from wizard.flow.scenarios.priced_hardware import lost_priced_parts, price_way_back
 from wizard.model.inputs.design_parts import BACKUP_PART, DesignPart
 from wizard.model.inputs.revisions import is_unchanged_since_sent
-from wizard.model.values.text import Text
 from wizard.persistence.projects import project_text, read_project
 
 pytestmark = pytest.mark.slow
@@ -88,6 +88,15 @@ def test_the_three_rules_decide_on_a_further_node(rules, nodes, state):
     assert (deal.hardware.clusters[0].nodes, deal.assessment.part_states["servers"]) == (nodes, state)
 
 
+def test_a_mesh_that_is_far_too_small_keeps_its_nodes_and_gets_switches():
+    deal = deal_of(30, rules={"kept.surcharge": 1}).send()
+    (sent,) = deal.hardware.clusters[0].groups
+    (cluster,) = with_vms(deal, 45).hardware.clusters
+    (nodes,) = cluster.groups
+    assert (nodes.chassis, nodes.cpus, nodes.memory) == (sent.chassis, sent.cpus, sent.memory)
+    assert (cluster.topology, nodes.count > sent.count, deal.design.blockers) == ("hci-ceph", True, ())
+
+
 @pytest.mark.parametrize("count", [8, 33, 36, 60])
 def test_undoing_a_change_restores_the_hardware_and_total_of_the_revision(count):
     deal = priced_deal().send()
@@ -110,20 +119,22 @@ def test_a_new_design_that_is_much_cheaper_wins_and_one_button_brings_the_priced
     assert price_way_back(with_vms(deal, 33).pricer) is None
     with_vms(deal, 8)
     assert deal.servers != sent
-    assert has_lost_priced_parts(deal.project, deal.assessment)
+    lost = lost_priced_parts(deal.project, deal.assessment)
+    notice = describe_replaced_parts(deal.project.offer, deal.design, {}, shows_costs=True, lost=lost)
+    assert "EPYC 8324P" in str(notice)
     way_back = price_way_back(deal.pricer)
     assert str(way_back.title) == "Keep the hardware of revision A"
     prices = FurtherPrices(way_back=way_back)
-    first, *_ = design_notices(deal.assessment, Text("Step"), deal.design.warnings, prices, None, has_lost_prices=True)
+    first, *_ = design_notices(deal.assessment, notice, deal.design.warnings, prices, None, has_lost_prices=True)
     assert (first.changes, first.is_unfolded) == ([way_back], True)
     deal.apply(way_back.project)
     assert (deal.servers, deal.total) == (sent, way_back.total_net)
-    assert not has_lost_priced_parts(deal.project, deal.assessment)
+    assert not lost_priced_parts(deal.project, deal.assessment)
 
 
 def test_priced_hardware_that_has_become_too_small_has_no_button():
     deal = with_vms(priced_deal().send(), 120)
-    assert has_lost_priced_parts(deal.project, deal.assessment)
+    assert lost_priced_parts(deal.project, deal.assessment)
     assert price_way_back(deal.pricer) is None
 
 

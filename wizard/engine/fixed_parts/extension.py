@@ -13,8 +13,9 @@ from wizard.engine.compute.memory import larger_memory_sets
 from wizard.engine.evaluation.evaluate import evaluate
 from wizard.engine.fixed_parts.sources import GivenParts, Source, without_dependent_parts
 from wizard.engine.hardware_changes.backup import set_backup_part
-from wizard.engine.hardware_changes.change import changeable_pins, changed_cluster, larger_clusters, stepped_cluster
+from wizard.engine.hardware_changes.change import changeable_pins, larger_clusters, stepped_cluster
 from wizard.engine.hardware_changes.cluster_edit import ClusterEdit
+from wizard.engine.hardware_changes.topology import catalogue_cents, cluster_cents
 from wizard.engine.requirements.context import Context
 from wizard.engine.requirements.design_standard import NO_LIMITS, Limits
 from wizard.engine.storage.pool_capacity import pool_capacities
@@ -83,8 +84,8 @@ def _extended_cluster(edit: ClusterEdit) -> ClusterEdit | None:
         if option is None or not _suffices(option):
             continue
         options.append(option)
-        if option is start:
-            break  # Any further node would only add to the price.
+        if cluster_cents(option) - cluster_cents(start) <= catalogue_cents(start.nodes, edit.context.catalogue):
+            break  # A further node would cost more than these modules and drives.
     if len(options) <= 1:
         return next(iter(options), None)
     return min(options, key=lambda option: evaluate(option.configuration, edit.project).price.total_net)
@@ -146,11 +147,20 @@ def _with_more_nodes(edit: ClusterEdit) -> Iterator[ClusterEdit]:
         return  # A second server would make it a cluster, which is another design.
     with suppress(InputFault):
         while "nodes_per_site" in changeable_pins(edit.configuration, edit.index):
-            outgrows_mesh = edit.cluster.nodes >= edit.context.rules("cluster.mesh_nodes_recommended")
-            if edit.cluster.topology is Topology.HCI_CEPH_MESH and outgrows_mesh:
-                edit = changed_cluster(edit, "topology", Topology.HCI_CEPH)
+            if _outgrows_mesh(edit):
+                # Changing the topology as the user does would search the nodes again, which are too few at this point.
+                edit = edit.with_cluster(edit.cluster.changed(topology=Topology.HCI_CEPH))
             edit = stepped_cluster(edit, "nodes_per_site", 1)
             yield edit
+
+
+def _outgrows_mesh(edit: ClusterEdit) -> bool:
+    """Return whether the design standard asks for switches with a further node."""
+    most = edit.limits.max_mesh_nodes
+    if edit.cluster.topology is not Topology.HCI_CEPH_MESH or most is None:
+        return False
+    may_have_switches = Topology.HCI_CEPH in edit.request.topologies and edit.context.answers.pins.topology is None
+    return may_have_switches and edit.cluster.nodes >= most
 
 
 def _with_more_modules(edit: ClusterEdit) -> Iterator[ClusterEdit]:

@@ -24,6 +24,7 @@ from wizard.engine.violations.network import network_violations
 from wizard.model.inputs.pins import NODE_PINS, PORT_PINS
 from wizard.model.labels.names import TOPOLOGY_LABELS
 from wizard.model.labels.pin_table import main_nodes
+from wizard.model.parts.catalogue import Catalogue
 from wizard.model.parts.configuration import MAX_NODES, ClusterConfiguration, components_of, storage_family, unowned
 from wizard.model.parts.erasure import Chunks
 from wizard.model.parts.node_group import Drives, NodeGroup, is_quoted
@@ -97,7 +98,7 @@ def fit_cards(changed: ClusterEdit, before: ClusterEdit, reason: Text) -> Cluste
             faults.append(fault)
     if not options:
         raise faults[0]
-    return min(options, key=_cluster_cents)
+    return min(options, key=cluster_cents)
 
 
 def _without_controller(edit: ClusterEdit, reason: Text) -> Iterator[ClusterEdit]:
@@ -119,19 +120,21 @@ def _without_controller(edit: ClusterEdit, reason: Text) -> Iterator[ClusterEdit
     yield edit.with_new_nodes(lambda group: group.changed(pools=(flash,), controller=None), required)
 
 
-def _cluster_cents(edit: ClusterEdit) -> int:
+def cluster_cents(edit: ClusterEdit) -> int:
     """Return the price of a cluster's new nodes and switches [cents]."""
-    parts = edit.context.catalogue.parts
-
-    def cents(hardware: object) -> int:
-        total = 0
-        for component in components_of(hardware):
-            if not component.owned and component.part.id in parts:
-                total += component.count * parts[component.part.id].cents
-        return total
-
     cluster = edit.cluster
-    return sum(group.count * cents(group) for group in cluster.groups) + cents((cluster.switch_sets, cluster.cables))
+    catalogue = edit.context.catalogue
+    nodes = sum(group.count * catalogue_cents(group, catalogue) for group in cluster.groups)
+    return nodes + catalogue_cents((cluster.switch_sets, cluster.cables), catalogue)
+
+
+def catalogue_cents(hardware: object, catalogue: Catalogue) -> int:
+    """Return the price of the new components of some hardware; of a node group, those of one node [cents]."""
+    total = 0
+    for component in components_of(hardware):
+        if not component.owned and component.part.id in catalogue.parts:
+            total += component.count * catalogue.parts[component.part.id].cents
+    return total
 
 
 def _fitting_profile(edit: ClusterEdit, nodes: int) -> str | None:

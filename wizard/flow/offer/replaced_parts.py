@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from typing import Final
 
 from wizard.model.inputs.offer_terms import OfferTerms, SizedEdit
@@ -17,12 +17,23 @@ _MAX_NAMED: Final = 2
 
 
 def describe_replaced_parts(
-    terms: OfferTerms, design: Design, catalogue_parts: Mapping[str, Part], *, shows_costs: bool
+    terms: OfferTerms,
+    design: Design,
+    catalogue_parts: Mapping[str, Part],
+    *,
+    shows_costs: bool,
+    lost: Sequence[Part] = (),
 ) -> Text | None:
-    """Name each priced part that has given way to one without an entered price, with the amount that is lost."""
+    """Name each priced part that has given way to one without an entered price, with the amount that is lost.
+
+    ``lost`` adds the replaced parts that have no amount of their own, because their server was priced as a whole.
+    """
     names = []
+    named = set()
     for part, edit in _replaced_parts(terms, design, catalogue_parts):
         names.append(_with_amount(Text("{name:part}", name=part.full_name), edit, shows_costs=shows_costs))
+        named.add(part.id)
+    names += [Text("{name:part}", name=part.full_name) for part in lost if part.id not in named]
     if not names:
         return None
     if len(names) == 1:

@@ -9,6 +9,7 @@ from wizard.flow.results.outcome import budget_shortfall
 from wizard.flow.scenarios.design_prices import FurtherPrices
 from wizard.model.results.assessment import Assessment
 from wizard.model.results.change_pricing import PricedChange
+from wizard.model.results.design import Design
 from wizard.model.results.findings import Finding
 from wizard.model.values.judgement import Level
 from wizard.model.values.text import Text
@@ -68,6 +69,10 @@ def design_notices(
         yield DesignNotice(Level.ADVICE, other_design.details, [other_design])
     if changed_price is not None and not has_lost_prices:
         yield DesignNotice(Level.ADVICE, changed_price, ways_back)
+    yield from _further_advice(design, prices)
+
+
+def _further_advice(design: Design, prices: FurtherPrices) -> Iterator[DesignNotice]:
     for fix in prices.fixes:
         if fix.key == "disk" and all(finding.level is Level.ADVICE for finding in fix.mends):
             yield DesignNotice(Level.ADVICE, fix.mends[0].text, [fix])

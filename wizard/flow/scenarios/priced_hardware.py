@@ -9,6 +9,7 @@ from wizard.flow.project.stored_hardware import offered_hardware, relaxed_rules,
 from wizard.model.inputs.design_parts import BACKUP_PART, DesignPart, cluster_parts
 from wizard.model.inputs.offer_terms import OfferTerms
 from wizard.model.inputs.project import Project
+from wizard.model.parts.catalogue import Part
 from wizard.model.parts.configuration import Configuration, components_of
 from wizard.model.results.assessment import Assessment
 from wizard.model.results.change_pricing import Change, ChangePricer, PricedChange
@@ -17,16 +18,18 @@ from wizard.model.sales.lost_prices import has_entered_prices, main_kind, whole_
 from wizard.model.values.text import Text
 
 
-def has_lost_priced_parts(project: Project, assessment: Assessment) -> bool:
-    """Return whether the search itself has replaced priced hardware, and the seller has not acted on that yet."""
+def lost_priced_parts(project: Project, assessment: Assessment) -> list[Part]:
+    """Return the priced components that the search itself has replaced, until the seller has acted on that."""
     if assessment.chosen is None:
-        return False
+        return []
     hardware = offered_hardware(assessment.chosen)
     for earlier in _earlier_hardware(project):
         lost = _parts_with_lost_prices(project, earlier, hardware)
-        if any(assessment.part_states.get(part.name) == "automatic" for part in lost):
-            return True
-    return False
+        searched = [lost[part] for part in lost if assessment.part_states.get(part.name) == "automatic"]
+        if searched:
+            replaced = set[str]().union(*searched)
+            return [component for part_id, component in earlier.parts().items() if part_id in replaced]
+    return []
 
 
 def price_way_back(pricer: ChangePricer) -> PricedChange | None:
@@ -38,7 +41,7 @@ def price_way_back(pricer: ChangePricer) -> PricedChange | None:
     hardware = offered_hardware(design)
     for earlier in _earlier_hardware(project):
         lost = _parts_with_lost_prices(project, earlier, hardware)
-        for parts in _selections(lost):
+        for parts in _selections(list(lost)):
             restored = _with_parts_of(earlier, parts, hardware, project.main_cluster)
             kept = with_kept_hardware(project, restored, relaxed_rules(design))
             details = Text("Offer the parts that you have priced again.")
@@ -72,19 +75,21 @@ def _earlier_hardware(project: Project) -> list[Configuration]:
     return [hardware for hardware in (project.configuration, sent_hardware(project)) if hardware is not None]
 
 
-def _parts_with_lost_prices(project: Project, earlier: Configuration, hardware: Configuration) -> list[DesignPart]:
-    """Return the parts of today's hardware, unless they are fixed, that lack a priced component which they had."""
+def _parts_with_lost_prices(
+    project: Project, earlier: Configuration, hardware: Configuration
+) -> dict[DesignPart, set[str]]:
+    """Return the IDs of the priced components that each part had and no longer has. Fixed parts are left out."""
     main = project.main_cluster
     before = {part.at(main): machines for part, machines in _machines_by_part(earlier).items()}
-    lost = []
+    lost = {}
     for part, machines in _machines_by_part(hardware).items():
         # Servers and their switches can only return together.
         together = [part] if part == BACKUP_PART else cluster_parts(part.cluster or main)
         if not project.fixed_parts.isdisjoint(together):
             continue
         priced = _priced_components(project.offer, part, before.get(part.at(main)))
-        if not priced <= _main_components(machines):
-            lost.append(part)
+        if replaced := priced - _main_components(machines):
+            lost[part] = replaced
     return lost
 
 

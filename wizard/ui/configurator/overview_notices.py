@@ -10,7 +10,7 @@ from PySide6.QtWidgets import QHBoxLayout, QVBoxLayout, QWidget
 from wizard.flow.scenarios.design_notices import DesignNotice, design_notices
 from wizard.flow.scenarios.design_prices import FurtherPrices
 from wizard.flow.scenarios.main_findings import open_warnings_and_blockers
-from wizard.flow.scenarios.priced_hardware import has_lost_priced_parts
+from wizard.flow.scenarios.priced_hardware import lost_priced_parts
 from wizard.model.results.assessment import Assessment
 from wizard.model.results.findings import Finding
 from wizard.model.values.judgement import Level
@@ -75,16 +75,16 @@ class OverviewNotices(QWidget):
             yield DesignNotice(Level.BLOCKER, Text("{text}", text=self._fault))
         if self._assessment is not None:
             design = self._assessment.chosen
-            changed = None if design is None else describe_price_changes(self._session, design)
             project = self._session.assessed_project or self._session.project
-            has_lost_prices = changed is not None and has_lost_priced_parts(project, self._assessment)
+            lost = lost_priced_parts(project, self._assessment)
+            changed = None if design is None else describe_price_changes(self._session, design, lost)
             yield from design_notices(
                 self._assessment,
                 changed,
                 self._findings,
                 self._prices,
                 self.redesign.prices,
-                has_lost_prices=has_lost_prices,
+                has_lost_prices=bool(lost),
             )
 
     def _show_rows(self) -> None:
