@@ -79,13 +79,17 @@ def test_hardware_that_is_too_full_gets_more_of_its_own_parts():
     [
         ({}, 4, "kept"),
         ({"kept.added_nodes": 0}, 3, "automatic"),
-        ({"kept.surcharge": 0}, 3, "automatic"),
         ({"kept.fill": 1}, 3, "sent"),
     ],
 )
-def test_the_three_rules_decide_on_a_further_node(rules, nodes, state):
+def test_the_rules_decide_on_a_further_node(rules, nodes, state):
     deal = with_vms(deal_of(30, rules=rules).send(), 36)
     assert (deal.hardware.clusters[0].nodes, deal.assessment.part_states["servers"]) == (nodes, state)
+
+
+@pytest.mark.parametrize(("rules", "state"), [({}, "sent"), ({"kept.surcharge": 0.01}, "automatic")])
+def test_fewer_vms_keep_the_hardware_up_to_the_surcharge(rules, state):
+    assert with_vms(deal_of(30, rules=rules).send(), 24).assessment.part_states["servers"] == state
 
 
 def test_a_mesh_that_is_far_too_small_keeps_its_nodes_and_gets_switches():

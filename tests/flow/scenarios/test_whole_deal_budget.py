@@ -100,8 +100,8 @@ def test_only_a_card_replaces_priced_nodes_and_it_says_so():
     deal = deal_of(30, availability__rpo_minutes=0)
     recommended = deal.total
     enter_processor_cost(deal.answer({"budget.net": round(recommended * Decimal("0.85"))}))
-    # A further VM releases the nodes, so that only their prices can hold them.
-    deal.answer({"workload.groups.0.count": 29})
+    # Another requirement releases the nodes, so that only their prices can hold them.
+    deal.answer({"preferences.max_nodes_per_site": 8})
     assert deal.assessment.part_states["servers"] == "automatic"
     hardware = machines(deal.hardware)
     assert machines(enter_budget(deal, 2 * recommended).hardware) == hardware

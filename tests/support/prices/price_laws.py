@@ -33,6 +33,9 @@ def _may_depend_on_order(pair):
     # A sent revision keeps its prices, and a saved price is a selling price.
     if "raise subscriptions" in pair and pair & {"send", "save prices"}:
         return True
+    # Sent hardware stays while it suffices for further VMs.
+    if pair == {"add VMs", "send"}:
+        return True
     # An amount, and what it includes, is stated for the hardware of that moment.
     return bool(pair & _HARDWARE and pair & {"price", "confirm servers", "save prices", *_COSTS, *_ANSWERS})
 
