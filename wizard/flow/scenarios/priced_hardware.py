@@ -44,7 +44,7 @@ def price_way_back(pricer: ChangePricer) -> PricedChange | None:
         for parts in _selections(list(lost)):
             restored = _with_parts_of(earlier, parts, hardware, project.main_cluster)
             kept = with_kept_hardware(project, restored, relaxed_rules(design))
-            details = Text("Offer the parts that you have priced again.")
+            details = Text("Return to the parts that you have priced.")
             change = pricer.price(Change.to(kept, "priced-hardware", _title(project, earlier), details))
             if change.design is None:
                 continue
