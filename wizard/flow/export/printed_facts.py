@@ -43,7 +43,10 @@ def fact_rows(offer: Offer) -> PrintedRows:
             numbers[fact.subject] += 1
     if facts.has_nodes and facts.is_sound and not numbers["site"]:
         outcome = next(outcome for outcome in main_failure_outcomes(offer) if outcome.kind == "site")
-        rows["site", 0] = PrintedRow("fact", outcome.event, {"outcome": Cell(outcome.consequence)}, are_sentences=True)
+        consequence = outcome.consequence
+        if facts.backup.slow_link is not None:  # The row on the backup has the bandwidth.
+            consequence = Text("Without a faster link, both data and backups may be lost.")
+        rows["site", 0] = PrintedRow("fact", outcome.event, {"outcome": Cell(consequence)}, are_sentences=True)
     rows["backup"] = PrintedRow("fact", Text("Backup"), dict(_backup_cells(offer, facts)))
     if (response := _support_response(offer)) is not None:
         rows["response"] = PrintedRow("fact", Text("Support"), {"value": Cell(response)})
