@@ -52,7 +52,7 @@ def _service_blocks(source: DocumentSource, scope: WorkScope) -> Iterator[Block]
 
 def _service_rows(source: DocumentSource, service: ServiceScope) -> Iterator[Row]:
     render = source.formatter.render
-    # What follows a colon is detail, as in “Acceptance tests: failover, restore, throughput”.
+    # What follows a colon is detail, as in “Workshop: network and storage”.
     title, _, details = source.format_sentence(service.title).partition(": ")
     details = details[:1].upper() + details[1:]
     if service.contents is not None:

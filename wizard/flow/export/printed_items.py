@@ -11,6 +11,7 @@ from wizard.flow.export.printed_rows import Cell, PrintedRow, PrintedRows, RowGr
 from wizard.flow.export.printed_servers import server_cells
 from wizard.flow.export.printed_sites import PrintedSite, PrintedSites
 from wizard.flow.offer.item_titles import title_on_bill
+from wizard.flow.offer.position_edits import standard_service_title
 from wizard.model.inputs.offer_terms import KEPT_HEADING, LICENCE_HEADING
 from wizard.model.labels.names import BILL_GROUP_LABELS, POSITION_KIND_LABELS, QUANTITY_TEXTS, join_texts
 from wizard.model.parts.catalogue import Cable, Part, Subscription, Switch
@@ -154,8 +155,8 @@ def _item_row(lines: Sequence[OfferLine]) -> PrintedRow:
     line = lines[0]
     quantity = sum((other.quantity for other in lines), ZERO)
     label = title_on_bill(line.key, line.text)
-    if line.own:  # What follows a colon is detail, as under “What you get”.
-        label = Text("{text}", text=str(line.text).partition(": ")[0] if line.unit == "day" else line.text)
+    if line.own:
+        label = standard_service_title(line.text) or line.text
     amount = QUANTITY_TEXTS.get(line.unit, Text("{n:number}")).filled(n=quantity)
     cells = {"value": Cell(Text("Included") if line.unit == "lump" or line.kind == "lump-sum" else amount)}
     cells["title"] = Cell(label, "detail")

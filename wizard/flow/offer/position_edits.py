@@ -46,12 +46,14 @@ STANDARD_SERVICES: Mapping[str, tuple[OfferGroup, SalesUnit, Text]] = {
     "design": ("services", "day", Text("Design and project management")),
     "installation": ("services", "day", Text("Installation and commissioning")),
     "migration": ("services", "day", Text("VM migration")),
-    "acceptance": ("services", "day", Text("Acceptance tests: failover, restore, throughput")),
+    "acceptance": ("services", "day", Text("Acceptance tests")),
     "training": ("training", "day", Text("Administrator training")),
     "documentation": ("training", "lump", Text("Documentation")),
     "support": ("support", "month", Text("Operational support")),
 }
 """Services that most offers include, by key."""
+_EARLIER_SERVICE_NAMES = {"acceptance": Text("Acceptance tests: failover, restore, throughput")}
+"""Stored drafts have these as their text, although nobody typed them."""
 NEW_POSITION_TEXTS: Mapping[PositionKind, Text] = {
     "normal": Text("New item"),
     "optional": Text("New optional item"),
@@ -66,10 +68,14 @@ NEW_POSITION_TEXTS: Mapping[PositionKind, Text] = {
 
 @cache
 def _standard_names() -> Mapping[str, str]:
-    labels = {key: label for key, (_, _, label) in STANDARD_SERVICES.items()}
-    return {
-        label.render(languages.language(code)): key for key, label in labels.items() for code in languages.LANGUAGES
-    }
+    labels = [*((key, label) for key, (_, _, label) in STANDARD_SERVICES.items()), *_EARLIER_SERVICE_NAMES.items()]
+    return {label.render(languages.language(code)): key for key, label in labels for code in languages.LANGUAGES}
+
+
+def standard_service_title(text: Text) -> Text | None:
+    """Return today's name of the standard service that has, or had, this one."""
+    key = _standard_names().get(str(text))
+    return None if key is None else STANDARD_SERVICES[key][2]
 
 
 def standard_service_named(position: OwnPosition) -> str | None:

@@ -7,7 +7,7 @@ from datetime import date
 from decimal import Decimal
 
 from wizard.flow.offer.design_total import offered_total
-from wizard.flow.offer.position_edits import STANDARD_SERVICES
+from wizard.flow.offer.position_edits import standard_service_named
 from wizard.flow.offer.services import (
     has_proposed_services,
     is_edited,
@@ -22,7 +22,6 @@ from wizard.model.labels.names import join_with_and
 from wizard.model.results.design import Design
 from wizard.model.values.money import ZERO
 from wizard.model.values.text import Text
-from wizard.persistence.languages import LANGUAGES, language
 
 _FURTHER_SERVICES = {"design": Text("design"), "acceptance": Text("tests"), "training": Text("training")}
 _PROPOSED_FIELDS = {"id", "text", "group", "unit", "quantity", "unit_net", "proposed"}
@@ -102,6 +101,5 @@ def _has_user_input(position: OwnPosition) -> bool:
     key = service_key(position)
     if key is None or is_edited(position):
         return True
-    _, _, label = STANDARD_SERVICES[key]
-    has_standard_text = any(position.text == label.render(language(code)) for code in LANGUAGES)
+    has_standard_text = standard_service_named(position) == key
     return not has_standard_text or not position.model_dump(exclude_defaults=True).keys() <= _PROPOSED_FIELDS
