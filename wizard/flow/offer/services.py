@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections import Counter
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from decimal import Decimal
 from fractions import Fraction
@@ -12,7 +12,7 @@ from typing import Final
 
 from wizard.flow.offer.currency import in_offer_currency
 from wizard.flow.offer.lines import PricedLine
-from wizard.flow.offer.position_edits import STANDARD_SERVICES, replace_offer_lists
+from wizard.flow.offer.position_edits import STANDARD_SERVICES, replace_offer_lists, standard_service_named
 from wizard.flow.project.running_cluster import find_running_clusters
 from wizard.model.delivery.handover import RunningCluster
 from wizard.model.inputs.answers import validated_copy
@@ -22,6 +22,7 @@ from wizard.model.inputs.site_settings import branch_count, with_site_settings_i
 from wizard.model.inputs.workload import GuestGroup
 from wizard.model.parts.catalogue import TapeDrive
 from wizard.model.parts.configuration import BackupConfiguration, ClusterConfiguration, Configuration, storage_family
+from wizard.model.results.site_facts import Guests
 from wizard.model.sales.offer import Offer, OfferLine
 from wizard.model.values.money import ZERO, to_cents
 from wizard.model.values.rulebook import Rulebook
@@ -47,7 +48,8 @@ class ProposedServices:
 def estimate_service_days(project: Project, hardware: Configuration, rules: Rulebook) -> dict[str, Decimal]:
     """Return the days of work, rounded to half days, by key of ``STANDARD_SERVICES``; unneeded ones are left out.
 
-    Nodes that already run Proxmox VE need neither installation nor migration, unless their cluster is converted.
+    Nodes that already run Proxmox VE need neither installation nor migration, unless their cluster is converted. Parts
+    alone need only their installation.
     """
     clusters = _with_running_clusters(project, hardware, rules)
     is_new_to_proxmox = any(running is None for _, running in clusters)
@@ -58,11 +60,17 @@ def estimate_service_days(project: Project, hardware: Configuration, rules: Rule
     if not installation:
         return {}
 
+    if _has_only_parts(project, hardware, clusters, rules):
+        return {"installation": _round_to_half(installation)}
+
     moved = _groups_to_migrate(project, clusters)
+    # Identical branches are one entry, as only one of them is tested.
+    tested_clusters = sum(1 for cluster, running in clusters if any(_cluster_days(cluster, running, rules)))
+    further_tests = max(tested_clusters - 1, 0) * rules("services.acceptance_cluster_days")
     days = {
         "installation": _round_to_half(installation),
         "migration": _round_to_half(_migration_days(moved, rules)),
-        "acceptance": _round_to_half(rules("services.acceptance_days")),
+        "acceptance": _round_to_half(rules("services.acceptance_days") + further_tests),
     }
     if is_new_to_proxmox:
         days["training"] = _round_to_half(rules("services.training_days"))
@@ -70,6 +78,26 @@ def estimate_service_days(project: Project, hardware: Configuration, rules: Rule
     management = (design + Fraction(sum(days.values()))) * rules("services.management_share")
     days = {"design": _round_to_half(design + management), **days}
     return {key: number for key, number in days.items() if number}
+
+
+def _has_only_parts(
+    project: Project,
+    hardware: Configuration,
+    clusters: Sequence[tuple[ClusterConfiguration, RunningCluster | None]],
+    rules: Rulebook,
+) -> bool:
+    """Return whether running clusters only get parts, and no server, switch, storage system, backup or UPS."""
+    if project.preferences.ups or any(_backup_days(hardware.backup, project, rules)):
+        return False
+    for cluster, running in clusters:
+        if running is None or running.converts:
+            return False
+        switches = [switch for switch_set in cluster.switch_sets for switch in switch_set.switches]
+        has_new_array = cluster.array is not None and not cluster.array.chassis.owned
+        has_new_nodes = not all(group.owned for group in cluster.groups)
+        if has_new_nodes or has_new_array or not all(switch.owned for switch in switches):
+            return False
+    return True
 
 
 def _with_running_clusters(
@@ -89,6 +117,14 @@ def migrated_groups(offer: Offer) -> list[GuestGroup]:
     clusters = _with_running_clusters(project, offer.design.configuration, offer_rules(offer))
     # If no cluster is built, a migration that the seller has added can only mean all VMs.
     return _groups_to_migrate(project, clusters) or list(with_site_settings_in_groups(project).workload.groups)
+
+
+def count_guests(groups: Iterable[GuestGroup]) -> Guests:
+    """Count the running VMs and containers of some groups."""
+    counts = Counter[str]()
+    for group in groups:
+        counts[group.kind] += 0 if group.disks_only else group.count
+    return Guests(counts["vm"], counts["container"])
 
 
 def count_installed_equipment(offer: Offer) -> Counter[str]:
@@ -192,6 +228,8 @@ def _backup_days(backup: BackupConfiguration | None, project: Project, rules: Ru
 
 def _migration_days(groups: list[GuestGroup], rules: Rulebook) -> Fraction:
     def days_per_vm(group: GuestGroup) -> Fraction:
+        if group.kind == "container":
+            return rules("services.container_hours") / rules("services.day_hours")
         is_database = any(name.startswith("sql-server") for name in group.software)
         return rules("services.database_hours" if is_database else "services.vm_hours") / rules("services.day_hours")
 
@@ -269,7 +307,7 @@ def propose_services(project: Project, days: dict[str, Decimal], rate: Decimal, 
     for key, (group, unit, label) in STANDARD_SERVICES.items():
         text = label.render(language)
         new_id = f"service.{key}"
-        same_service = (other for other in positions.values() if (other.text, other.unit) == (text, unit))
+        same_service = (other for other in positions.values() if _is_service(other, key))
         position = positions.get(new_id) or next(same_service, None)
         if key in days:
             proposal = ServiceProposal(quantity=days[key], unit_net=rate, is_own_rate=rate in own_rates)
@@ -285,6 +323,11 @@ def propose_services(project: Project, days: dict[str, Decimal], rate: Decimal, 
         if is_edited(position):
             kept_edits.append(position.text)
     return ProposedServices(replace_offer_lists(project, positions=tuple(positions.values())), tuple(kept_edits))
+
+
+def _is_service(position: OwnPosition, key: str) -> bool:
+    _, unit, _ = STANDARD_SERVICES[key]
+    return position.unit == unit and standard_service_named(position) == key
 
 
 def without_proposed_services(project: Project) -> Project:
