@@ -5,15 +5,18 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
+from functools import cached_property
 from typing import Final
 
 from wizard.flow.offer.position_edits import standard_service_named
-from wizard.flow.offer.services import count_installed_equipment, migrated_groups, service_key
+from wizard.flow.offer.services import count_guests, count_installed_equipment, migrated_groups, service_key
 from wizard.model.inputs.offer_terms import ROUNDING_ID, SCOPE_PARTS, OwnPosition, ScopePart
 from wizard.model.inputs.seller_text import SellerText
 from wizard.model.labels.names import SALES_UNIT_LABELS, join_texts
-from wizard.model.results.deal_facts import design_facts
+from wizard.model.results.deal_facts import DealFacts
+from wizard.model.results.site_facts import Guests
 from wizard.model.sales.offer import Offer, OfferLine, Remark
+from wizard.model.sales.offer_facts import offer_facts
 from wizard.model.sales.work_scope import SCOPE_PART_LABELS, ScopeText, ServiceScope
 from wizard.model.values.text import Text
 from wizard.persistence import languages
@@ -62,7 +65,7 @@ _EFFORTS: Final = {"day": Text("{n:day|days}"), "hour": Text("{n:hour|hours}"), 
 _WORK_HEADINGS: Final = ("services", "training")
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True)
 class SoldService:
     """A custom item of an offer, with the facts that its two texts depend on."""
 
@@ -73,6 +76,10 @@ class SoldService:
     """The key in ``STANDARD_SERVICES``, if the item is one of them."""
     figures: Mapping[str, int]
     """The machines or VMs that its days include."""
+
+    @cached_property
+    def facts(self) -> DealFacts:
+        return offer_facts(self.offer)
 
     @property
     def is_listed(self) -> bool:
@@ -103,17 +110,42 @@ class SoldService:
 
     def _text_for_design(self, part: ScopePart) -> Text | None:
         """Return the standard text for a design of which the usual one would promise too much, or say too little."""
-        design = self.offer.design
-        if (self.key, part) == ("design", "we_do") and not design.includes_backup:
-            return Text("We agree the network and storage settings and the schedule with you, and coordinate the work.")
-        if (self.key, part) == ("installation", "we_do") and design.retained_nodes and not self.figures:
-            return Text("We fit the parts in this offer, and configure Proxmox VE for them.")
-        if (self.key, part) == ("installation", "you_do") and design.uses_owned_storage and "nodes" in self.figures:
+        match self.key, part:
+            case "design", "we_do" if not self.facts.backup.is_sold:
+                return Text(
+                    "We agree the network and storage settings and the schedule with you, and coordinate the work."
+                )
+            case "installation", _:
+                return self._installation_text(part)
+            case "migration", _:
+                return _migration_text(self._migrated_guests(), part)
+            case "acceptance", "we_do" if any(site.cluster.count > 1 for site in self.facts.sites):
+                return Text(
+                    "We run each test once and record the results. Of identical branches, we test one as a sample. "
+                    "Throughput is measured, but not guaranteed."
+                )
+        return None
+
+    def _installation_text(self, part: ScopePart) -> Text | None:
+        if self.facts.reused_servers and not self.figures:
+            if part == "we_do":
+                return Text("We fit the parts in this offer, and configure Proxmox VE for them.")
+            return Text("You give us access and agree a maintenance window.")
+        if part == "we_do" and self.facts.reinstalled_servers:
+            return Text(
+                "We install and configure the equipment in this offer, and reinstall {n} of your servers with "
+                "Proxmox VE.",
+                n=self.facts.reinstalled_servers,
+            )
+        if part == "you_do" and self.offer.design.uses_owned_storage and "nodes" in self.figures:
             return Text(
                 "You prepare what is listed under “What you provide”, configure your existing network, and give the "
                 "nodes access to your storage system."
             )
         return None
+
+    def _migrated_guests(self) -> Guests:
+        return count_guests(migrated_groups(self.offer))
 
     def describe_outdated(self, part: ScopePart) -> Text | None:
         """Return why the seller's text is no longer printed; None if there is none, or it still holds."""
@@ -140,21 +172,49 @@ class SoldService:
         return ScopeText(self.standard_text(part), own)
 
     def _contents(self) -> Text | None:
+        if self.key == "acceptance":
+            return _name_tests(self.facts)
         if not self.figures:
             return None
         if self.key == "installation":
             labels = [
                 label.filled(n=self.figures[name]) for name, label in _EQUIPMENT_LABELS.items() if name in self.figures
             ]
-            if "nodes" in self.figures and design_facts(self.offer.design).layout in ("sites", "clusters"):
+            if self.facts.sells_manager_setup:
                 labels.append(Text("Datacenter Manager"))
             if sites := self.figures.get("sites"):
                 return Text("{equipment}; {n:site|sites}", equipment=join_texts(labels), n=sites)
             return join_texts(labels)
-        running = self.figures.get("vms", 0)
+        running = self._migrated_guests().describe()
         if powered_off := self.figures.get("disks_only"):
-            return Text("{n:VM|VMs}, and the disks of {others} more", n=running, others=powered_off)
-        return Text("{n:VM|VMs}", n=running)
+            return Text("{guests}, and the disks of {others} more", guests=running, others=powered_off)
+        return running
+
+
+def _name_tests(facts: DealFacts) -> Text:
+    tests = [Text("function")]
+    if facts.has_failover:
+        tests.append(Text("failover"))
+    if facts.backup.is_sold:
+        tests.append(Text("restore"))
+    return Text("{text:title}", text=join_texts([*tests, Text("throughput")]))
+
+
+def _migration_text(guests: Guests, part: ScopePart) -> Text | None:
+    """Return the text for a migration with containers, which need no drivers."""
+    if not guests.containers:
+        return None
+    if part == "you_do":
+        return Text("You back everything up first, agree the downtime with us, and test your applications afterwards.")
+    if guests.vms:
+        return Text(
+            "We migrate the VMs and containers, install the VMs’ drivers, and check that all start and reach the "
+            "network. We do not change applications or migrate old backups."
+        )
+    return Text(
+        "We migrate the containers, and check that they start and reach the network. We do not change applications or "
+        "migrate old backups."
+    )
 
 
 def sold_services(offer: Offer) -> list[SoldService]:

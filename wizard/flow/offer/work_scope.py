@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from wizard.flow.offer.service_scope import sold_services
-from wizard.flow.offer.services import migrated_groups, offer_rules
+from wizard.flow.offer.services import count_guests, migrated_groups, offer_rules
 from wizard.flow.offer.vm_table import vm_sections
 from wizard.model.labels.names import join_texts
 from wizard.model.results.site_facts import Guests
@@ -28,10 +28,11 @@ def with_work_scope(offer: Offer) -> Offer:
         "listed here, is agreed and charged separately.",
         n=offer_rules(offer)("services.day_hours"),
     )
-    return replace(offer, work_scope=WorkScope(terms, services, _summarise_vms(offer, sections), sections))
+    summary = _summarise_vms(offer, sections, count_guests(migrated).containers)
+    return replace(offer, work_scope=WorkScope(terms, services, summary, sections))
 
 
-def _summarise_vms(offer: Offer, sections: Sequence[VmSection]) -> Text:
+def _summarise_vms(offer: Offer, sections: Sequence[VmSection], migrated_containers: int) -> Text:
     migrated = sum(section.count for section in sections if section.fate == "migrated")
     planned = sum(section.count for section in sections if section.fate == "planned")
     facts = offer_facts(offer)
@@ -40,7 +41,8 @@ def _summarise_vms(offer: Offer, sections: Sequence[VmSection]) -> Text:
         guests = Guests(migrated + planned - containers, containers)
         sentences = [Text("The system is sized for {guests}.", guests=guests.describe())]
     if migrated and planned:
-        sentences.append(Text("The price includes the migration of {n:VM|VMs}.", n=migrated))
+        moved = Guests(migrated - migrated_containers, migrated_containers)
+        sentences.append(Text("The price includes the migration of {guests}.", guests=moved.describe()))
     elif planned and facts.needs_migration:
         sentences.append(Text("Migration is not included."))
     if offer.has_assumed_sizes:

@@ -98,6 +98,24 @@ class DealFacts:
     has_unnamed_work: bool = False
     """Whether a custom service is sold whose name does not say what it includes."""
     needs_migration: bool = False
+    reinstalled_servers: int = 0
+    """The reused servers that run another hypervisor today."""
+
+    @property
+    def has_failover(self) -> bool:
+        """Whether another node or site takes over any VM."""
+        return bool(self.failovers) or any(group.failure.has_reserve for group in self.server_failures)
+
+    @property
+    def needs_manager(self) -> bool:
+        """Whether the design plans Datacenter Manager for its clusters."""
+        return self.layout in ("sites", "clusters")
+
+    @property
+    def sells_manager_setup(self) -> bool:
+        """Whether the installation includes Datacenter Manager. That of parts alone does not."""
+        installs_nodes = bool(self.reinstalled_servers) or any(site.new_servers for site in self.sites)
+        return self.needs_manager and "installation" in self.services and installs_nodes
 
     @property
     def has_nodes(self) -> bool:

@@ -8,6 +8,8 @@ from dataclasses import replace
 from typing import Final
 
 from wizard.model.inputs.revisions import existing_as_sized
+from wizard.model.parts.configuration import storage_family
+from wizard.model.parts.topology import Topology
 from wizard.model.results.deal_facts import DealFacts, Service, design_facts
 from wizard.model.results.site_facts import Guests
 from wizard.model.sales.offer import Offer, OfferLine
@@ -30,7 +32,9 @@ def offer_facts(offer: Offer) -> DealFacts:
     # The demand also counts the VMs that the design adds, such as mail gateways.
     containers = min(facts.guests.containers, offer.assessment.demand.guests)
     has_new_site = any(not site.reused_servers for site in facts.sites)
-    needs_reinstallation = existing_as_sized(offer.project).needs_reinstallation
+    existing = existing_as_sized(offer.project)
+    needs_reinstallation = existing.needs_reinstallation
+    moves_disks = facts.has_nodes and _changes_storage(existing.topology, offer.design.configuration.topology)
     work = _work_lines(offer)
     return replace(
         facts,
@@ -38,8 +42,15 @@ def offer_facts(offer: Offer) -> DealFacts:
         services=_services_in(line for line in work if line.counted),
         optional_services=_services_in(line for line in work if not line.counted),
         has_unnamed_work=any(map(_is_unnamed_work, work)),
-        needs_migration=has_new_site or not facts.keeps_servers or needs_reinstallation,
+        needs_migration=has_new_site or not facts.keeps_servers or needs_reinstallation or moves_disks,
+        reinstalled_servers=facts.reused_servers if needs_reinstallation else 0,
     )
+
+
+def _changes_storage(today: Topology | None, offered: Topology | None) -> bool:
+    if today is None or offered is None or Topology.FLEET in (today, offered):
+        return False
+    return storage_family(today) != storage_family(offered)
 
 
 def _work_lines(offer: Offer) -> list[OfferLine]:
