@@ -10,7 +10,7 @@ from tests.support.documents import document_laws as laws
 from tests.support.documents.ordinary_deals import customer_offer, ordinary_deal
 from tests.support.documents.passages import customer_files
 from tests.support.property_runs import example_count
-from wizard.documents.offer import failure_table, key_facts, second_page, sizing
+from wizard.documents.offer import failure_table, key_facts, scope, second_page, sizing
 from wizard.documents.workbook import sheets
 from wizard.model.sales.offer import Offer
 from wizard.model.values.text import ENGLISH, Text
@@ -56,6 +56,10 @@ def deny_the_data_loss(monkeypatch):
     monkeypatch.setattr(key_facts, "describe_lost_work", lambda minutes: Text("No saved data is lost."))
 
 
+def forget_the_manager(monkeypatch):
+    monkeypatch.setattr(scope, "_excluded_setup", lambda facts: [])
+
+
 @pytest.mark.parametrize(
     ("law", "plant"),
     [
@@ -65,6 +69,7 @@ def deny_the_data_loss(monkeypatch):
         (laws.amounts_belong_to_the_offer, name_another_price),
         (laws.figures_have_one_value, count_other_vms_in_the_workbook),
         (laws.risks_are_stated, deny_the_data_loss),
+        (laws.needed_work_is_sold_or_excluded, forget_the_manager),
     ],
 )
 def test_each_law_notices_a_planted_fault(law, plant, monkeypatch):

@@ -8,11 +8,13 @@ from collections import Counter
 from decimal import Decimal
 
 from wizard.documents.formatting import round_to_two_digits
+from wizard.documents.offer.document import offer_source
 from wizard.documents.offer.key_facts import key_facts
+from wizard.documents.offer.scope import excluded_items
 from wizard.model.labels.names import lost_time
 
 _OPTION_SECTIONS = ("choices", "alternative-choices")
-_LATER_SECTIONS = ("changes", "work")
+_CHANGES_SECTIONS = ("changes", "Changes", "Änderungen")
 _DENIAL = re.compile(r"\b(no|not|without|cannot|neither|kein\w*|nicht|ohne|weder)\b", re.IGNORECASE)
 _AMOUNT = re.compile(r"(\d[\d.,]*) (?:EUR|€)")
 _SELLERS_WORDS = re.compile("configurator|Konfigurator|topolog|catalogue|Katalog", re.IGNORECASE)
@@ -50,17 +52,20 @@ def _option_texts(offer, language):
     return [" ".join(text.split()) for text in texts if text]
 
 
+def _without_comparison(passages):
+    """Return the passages but those that also describe an earlier revision."""
+    has_changes = any(passage.section == "solution" for passage in passages)
+    comparing = (*_CHANGES_SECTIONS, "front") if has_changes else _CHANGES_SECTIONS
+    return [passage for passage in passages if not passage.section.startswith(comparing)]
+
+
 def _statements(offer, language, passages):
     """Yield the passages that describe the offered deal: no option, and nothing that a later revision compares."""
     options = _option_texts(offer, language)
-    services = [line.text.render(language) for line in offer.lines if line.own and line.unit == "day"]
-    has_changes = any(passage.section == "solution" for passage in passages)
-    for passage in passages:
-        if has_changes and passage.section == "front":
+    for passage in _without_comparison(passages):
+        if passage.section in _OPTION_SECTIONS or passage.kind == "headline":
             continue
-        if passage.section in (*_OPTION_SECTIONS, *_LATER_SECTIONS) or passage.kind == "headline":
-            continue
-        if not any(text in f"{passage.label} {passage.text}" for text in (*options, *services)):
+        if not any(text in f"{passage.label} {passage.text}" for text in options):
             yield passage
 
 
@@ -147,7 +152,8 @@ def _figure_patterns(language):
 
 
 def figures_have_one_value(offer, language, files):
-    everything = " ".join(f"{passage.label} {passage.text}" for passages in files.values() for passage in passages)
+    current = [passage for passages in files.values() for passage in _without_comparison(passages)]
+    everything = " ".join(f"{passage.label} {passage.text}" for passage in current)
     for pattern in _figure_patterns(language):
         if len(values := set(re.findall(pattern, everything))) > 1:
             yield f"{pattern}: {sorted(values)}"
@@ -203,6 +209,31 @@ def risks_are_stated(offer, language, files):
                 yield f"{name} lacks “{risk}”"
 
 
+def _needed_work(offer):
+    """Yield a pattern for each task that the design needs, in both languages."""
+    design = offer.design
+    existing = offer.project.existing
+    yield "Install"
+    if not design.retained_nodes or existing.needs_reinstallation:
+        yield "migrat"
+    if design.retained_nodes and existing.needs_reinstallation:
+        yield r"reinstall|Neuinstallation|installieren \d+ Ihrer Server"
+    if design.is_fleet or design.has_further_clusters:
+        yield "Datacenter Manager"
+
+
+def needed_work_is_sold_or_excluded(offer, language, files):
+    sold = [text.render(language) for service in offer.work_scope.services for text in _scope_texts(service)]
+    excluded = [text.render(language) for text in excluded_items(offer_source(offer, language))]
+    for task in _needed_work(offer):
+        if not re.search(task, " ".join([*sold, *excluded]), re.IGNORECASE):
+            yield f"neither sold nor excluded: {task}"
+
+
+def _scope_texts(service):
+    return filter(None, (service.title, service.contents, service.we_do.standard))
+
+
 LAWS = (
     words_have_their_subject,
     no_note_for_the_seller,
@@ -210,4 +241,5 @@ LAWS = (
     amounts_belong_to_the_offer,
     figures_have_one_value,
     risks_are_stated,
+    needed_work_is_sold_or_excluded,
 )
