@@ -8,7 +8,7 @@ from decimal import Decimal
 import pytest
 from openpyxl import load_workbook
 
-from tests.support.deals import deal_of, deal_with_partial_standby, with_budget
+from tests.support.deals import Deal, deal_of, deal_with_partial_standby, with_budget
 from tests.support.documents.reading import pdf_pages
 from tests.support.engine.sites import servers
 from tests.support.features import project_with, seeded_triples
@@ -19,12 +19,13 @@ from wizard.documents.blocks import Heading
 from wizard.documents.offer.document import offer_document
 from wizard.documents.pdf import pdf
 from wizard.documents.workbook.document import workbook
+from wizard.flow.export.printed_rows import Cell, PrintedRow, RowPair
 from wizard.flow.export.revision_changes import with_changes_since_revision
 from wizard.flow.offer.revision_labels import with_next_revision
 from wizard.flow.project.answers import remove_sites
 from wizard.flow.scenarios.site_choices import price_row_click
 from wizard.model.inputs.answers import with_answers
-from wizard.model.values.text import ENGLISH
+from wizard.model.values.text import ENGLISH, Text
 from wizard.persistence.projects import read_project
 
 pytestmark = pytest.mark.slow
@@ -62,7 +63,7 @@ def test_a_drive_added_by_hand_is_one_row_of_the_nodes():
     ("items", "expected"),
     [
         ([], [("Training", "2", "Not included", -1800)]),
-        ([TRAINING, CARE], [("Care", "Not included", "1", 300)]),
+        ([TRAINING, CARE], [("Care", "Not included", "1 · 3 years", 300)]),
         ([TRAINING | {"unit_net": 800}], [("Training", "2", "The same, at a new price", -200)]),
         ([TRAINING | {"quantity": 3, "unit_net": 800}], [("Training", "2", "3", 600)]),
         ([TRAINING | {"kind": "optional"}], [("Training", "2", "Option", -1800)]),
@@ -82,7 +83,7 @@ def test_a_longer_term_is_named_and_priced():
 @pytest.mark.parametrize(("first", "then"), [(True, True), (True, False), (False, True)])
 def test_a_package_price_hides_the_amounts_of_items(first, then):
     offer = revised({"offer.package_price": first}, {"offer.package_price": then, "offer.positions": [TRAINING, CARE]})
-    assert rows(offer) == [("Training", "Not included", "2", 0), ("Care", "Not included", "1", 0)]
+    assert rows(offer) == [("Training", "Not included", "2", 0), ("Care", "Not included", "1 · 3 years", 0)]
     assert [change.net for change in offer.changes] == [0, 0, 2100]
 
 
@@ -103,8 +104,7 @@ def test_vms_that_lose_their_protection_are_counted():
 
 
 def test_a_manufacturer_that_is_not_sold_is_not_announced():
-    deal = deal_of(25)
-    deal.keep_as(deal.hardware).send().answer({"preferences.vendor": "Lenovo"})
+    deal = deal_of(25).plus("drives_per_node").fix_backup().send().answer({"preferences.vendor": "Lenovo"})
     assert "Lenovo" not in str(rows(changes_of(deal)))
 
 
@@ -128,8 +128,40 @@ def test_a_revision_names_the_sites_that_it_adds_or_removes():
 
     sites = [{"name": "Works"}, {"name": "Shop", "role": "branch", "count": 8}]
     groups = (*deal.project.workload.groups, servers(2, name="Tills", site="Shop", ha=False))
-    assert opening(deal.send().answer({"sites": sites, "workload.groups": groups}))["Branches"] == "8 nodes"
-    assert opening(deal.send().apply(remove_sites(deal.project, {1})))["Branches"] == "Not included"
+    assert opening(deal.send().answer({"sites": sites, "workload.groups": groups}))["8 × Shop"] == "8 nodes"
+    assert opening(deal.send().apply(remove_sites(deal.project, {1})))["8 × Shop"] == "Not included"
+
+
+def test_few_changed_branches_are_named_and_many_share_a_row():
+    names = ["North", "South", "East", "West", "Depot"]
+    sites = [{"name": "Works"}, *({"name": name, "role": "branch"} for name in names)]
+    groups = [servers(12), *(servers(2, name=name, site=name, ha=False) for name in names)]
+    deal = deal_of(12, sites=sites, workload__groups=groups).send()
+    without_depot = opening(Deal(deal.project).answer({"workload.groups": groups[:-1]}).answer({"sites": sites[:-1]}))
+    assert without_depot["Depot"] == "Not included"
+    assert "Branches" not in without_depot
+    deal.answer({"workload.groups": groups[:2]}).answer({"sites": sites[:2]})
+    with_one = rows(changes_of(deal), "summary")
+    assert ("Branches", "5 servers", "1 server") in [row[:3] for row in with_one]
+
+
+def test_a_new_limit_is_shown_beside_what_both_offers_promise():
+    promise = {"value": Cell(Text("6 TiB usable"))}
+    old = PrintedRow("fact", Text("Capacity"), promise)
+    new = PrintedRow("fact", Text("Capacity"), promise | {"backup": Cell(Text("backup space until May"))})
+    row = RowPair(old, new).in_brief()
+    assert (str(row.before), str(row.after)) == ("6 TiB usable", "6 TiB usable, backup space until May")
+
+
+def test_other_cables_of_the_same_number_are_named():
+    deal = deal_of(25, preferences__vm_gbps=10).send().answer({"preferences.vm_gbps": 25})
+    network = opening(deal)["Network"]
+    assert "25" in network
+    assert "The same" not in network
+
+
+def test_a_new_manufacturer_is_named():
+    assert "Lenovo" in opening(deal_of(25).send().answer({"preferences.vendor": "Lenovo"}))["Nodes"]
 
 
 def test_a_server_is_one_row_however_it_is_priced():

@@ -92,7 +92,7 @@ def _lifetime_cells(offer: Offer, facts: DealFacts) -> Iterator[tuple[str, Cell]
             text = Text("all servers suffice until {day:month}")
         yield "until", Cell(text.filled(day=until), figure=(until.year, until.month))
     elif limits.backup is None and headroom:
-        text = Text("headroom for {n} % more everywhere") if has_other_sites else Text("headroom for {n} % more")
+        text = Text("at least {n} % headroom at every site") if has_other_sites else Text("headroom for {n} % more")
         yield "until", Cell(text.filled(n=headroom), figure=headroom)
     if limits.backup is not None:
         yield "backup", Cell(Text("backup space until {day:month}", day=limits.backup.until))

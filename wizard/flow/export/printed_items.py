@@ -58,7 +58,7 @@ def item_rows(offer: Offer, sites: PrintedSites) -> PrintedRows:
             case _:
                 row = _item_row(lines)
         if any(line.per == "year" for line in lines):
-            row.cells["years"] = Cell(Text("{n:year|years}", n=offer.years), "detail")
+            row.cells["years"] = Cell(Text("{n:year|years}", n=offer.years))
         if any(line.on_request for line in lines):
             row.cells["on request"] = Cell(Text("on request"))
         row.net = sum((_net_over_term(line, offer.years) for line in lines if line.counted), ZERO)
@@ -104,29 +104,32 @@ def _server_row(offer: Offer, lines: Sequence[OfferLine], parts: Mapping[str, Pa
         label = Text("{role} ({cluster})", role=label, cluster=server.cluster)
     is_main_cluster = site.is_main and server.role == "compute" and server.cluster is None and not server.is_existing
     cells = dict(server_cells(offer, server, lines, parts))
+    count = 0 if server.is_existing else server.count
     group = site.group
     if site.is_main:
         group = NODES if is_main_cluster else RowGroup(("servers", str(label)), label, is_at_main_site=True)
-    return PrintedRow("item", label, cells, section=site.title, group=group, brief=brief)
+    return PrintedRow("item", label, cells, section=site.title, group=group, brief=brief, servers=count)
 
 
 def _hardware_row(lines: Sequence[OfferLine], parts: Mapping[str, Part], site: PrintedSite) -> PrintedRow:
-    """Return the switches, cables or other parts of one heading at one site. Cables are only counted."""
+    """Return the switches, cables or other parts of one heading. Cables are named only if their number is equal."""
     quantities = Counter[str]()
     titles = {}
     for line in sorted(lines, key=lambda line: -line.net):
-        name = "cables" if isinstance(parts.get(line.part), Cable) else line.part
-        quantities[name] += int(line.quantity)
-        titles[name] = title_on_bill(line.key, line.text)
-    cables = quantities.pop("cables", 0)
-    cells = {name: Cell(Text("{n} × {part}", n=count, part=titles[name])) for name, count in quantities.items()}
+        quantities[line.part] += int(line.quantity)
+        titles[line.part] = title_on_bill(line.key, line.text)
+    listed = {name: Text("{n} × {part}", n=count, part=titles[name]) for name, count in quantities.items()}
+    cables = [name for name in listed if isinstance(parts.get(name), Cable)]
+    cells = {name: Cell(text) for name, text in listed.items() if name not in cables}
     label = BILL_GROUP_LABELS.get(lines[0].group, Text("Other"))
     brief = label
     if cables:
-        cells["cables"] = Cell(Text("{n:cable|cables}", n=cables))
-        brief = brief if quantities else cells["cables"].text
+        counted = Text("{n:cable|cables}", n=sum(quantities[name] for name in cables))
+        brief = brief if cells else counted
+        cells["cables"] = Cell(counted)
     # The dearest part stands for the others on page 1.
     cells |= {name: cells[name]._replace(weight="context") for name in list(cells)[1:]}
+    cells |= {name: Cell(listed[name], "detail", "cables") for name in cables}
     if switches := sum(count for name, count in quantities.items() if isinstance(parts.get(name), Switch)):
         brief = Text("{n:switch|switches}", n=switches)
     return PrintedRow("item", label, cells, section=site.title, group=site.group, brief=brief)

@@ -58,6 +58,8 @@ class PrintedRow:
     """The price of an item outside the total. It is compared, but not shown."""
     days: Decimal = ZERO
     """The days of a service."""
+    servers: int = 0
+    """The number of new servers."""
 
 
 PrintedRows = dict[Hashable, PrintedRow]
@@ -111,8 +113,13 @@ class RowPair(NamedTuple):
 
     def in_brief(self) -> ChangedRow:
         """Return both rows with only what differs."""
-        main = [name for name, cell in self.row.cells.items() if cell.weight == "main"]
-        return self.with_cells(self.headline_cells() or main[:1])
+        sides = [row for row in self if row is not None]
+        names = self.headline_cells()
+        if not all(row.cells.keys() & names for row in sides):
+            # A side with none of these cells would seem to have nothing at all.
+            main = [name for row in sides for name, cell in row.cells.items() if cell.weight == "main"]
+            names = [*names, *main] if names else main[:1]
+        return self.with_cells(names)
 
     def with_cells(self, names: list[str]) -> ChangedRow:
         """Return both rows with some of their cells."""
@@ -149,8 +156,6 @@ def _join_cells(row: PrintedRow | None, names: list[str]) -> Text | None:
     if row is None:
         return None
     texts = list(_shown_texts(row, names).values())
-    if not texts and "value" not in row.cells and row.cells:  # Such as the cables that switches replace.
-        return next(iter(row.cells.values())).text
     if not texts:
         return Text("None")
     if row.kind == "item":  # The names of parts have commas of their own.

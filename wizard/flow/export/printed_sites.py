@@ -13,7 +13,7 @@ from wizard.model.values.text import Text
 
 ONLY_SITE: Final = Text("Hardware")
 _OTHER_HARDWARE: Final = RowGroup("hardware", Text("Other hardware"), is_at_main_site=True)
-_BRANCHES: Final = RowGroup("branches", Text("Branches"))
+BRANCHES: Final = RowGroup("branches", Text("Branches"))
 
 
 class PrintedSite(NamedTuple):
@@ -49,7 +49,7 @@ class PrintedSites:
 def _printed_site(location: Location, number: int, old_names: dict[str | None, str | None]) -> PrintedSite:
     title = location_label(location.name or "", location.count)
     if location.role == "branch":
-        return PrintedSite(("branch", old_names.get(location.name, location.name)), title, _BRANCHES)
+        return PrintedSite(("branch", old_names.get(location.name, location.name)), title, BRANCHES)
     key = (location.role, number)
     if key == ("main", 0):
         return PrintedSite(key, title, _OTHER_HARDWARE, is_main=True)

@@ -8,18 +8,24 @@ from typing import Final
 
 from wizard.flow.export.printed_items import NODES, SERVICES
 from wizard.flow.export.printed_rows import NOT_INCLUDED, REPRICED, PrintedRow, RowGroup, RowPair
-from wizard.flow.export.printed_sites import ONLY_SITE
+from wizard.flow.export.printed_sites import BRANCHES, ONLY_SITE
 from wizard.model.labels.names import join_texts, join_with_and
 from wizard.model.sales.revision_changes import ChangedRow
 from wizard.model.values.money import ZERO
 from wizard.model.values.text import Text
 
+_MAX_NAMED_BRANCHES: Final = 3
+"""More changed branches share one row."""
 _MAX_NAMED_ROWS: Final = 4
 """A group with more changed rows is described by its size; the details name them."""
 
 
 def summary_rows(pairs: Sequence[RowPair], changed: Sequence[RowPair]) -> Iterator[ChangedRow]:
     """Yield a row for each group with a changed item. ``pairs`` are all items, whether they have changed or not."""
+    branches = {str(pair.row.section) for pair in changed if _group_of(pair) == BRANCHES}
+    if len(branches) <= _MAX_NAMED_BRANCHES:
+        pairs = [_with_branch_apart(pair) for pair in pairs]
+        changed = [_with_branch_apart(pair) for pair in changed]
     by_group: dict[Hashable, list[RowPair]] = {}
     for pair in changed:
         by_group.setdefault(_group_of(pair).key, []).append(pair)
@@ -30,6 +36,15 @@ def summary_rows(pairs: Sequence[RowPair], changed: Sequence[RowPair]) -> Iterat
         if _group_of(members[0]).is_at_main_site and site != ONLY_SITE:
             row = replace(row, label=Text("{label}: {text}", label=site, text=row.label))
         yield replace(row, net=sum((pair.net for pair in members), ZERO), section=None)
+
+
+def _with_branch_apart(pair: RowPair) -> RowPair:
+    """Give the rows of a branch a group of their own, under its name."""
+    site = pair.row.section
+    if _group_of(pair) != BRANCHES or site is None:
+        return pair
+    group = RowGroup(("branch", str(site)), site)
+    return RowPair(*(None if row is None else replace(row, group=group) for row in pair))
 
 
 def _group_of(pair: RowPair) -> RowGroup:
@@ -52,7 +67,7 @@ def _group_row(group: RowGroup, members: Sequence[RowPair], whole_group: Sequenc
         return ChangedRow("item", group.label, _contents(old), REPRICED, (REPRICED,))
     if group == SERVICES and all(row.days for row in (*old, *new)):
         return _services_row(old, new, described)
-    if not (old and new) or len(described) > _MAX_NAMED_ROWS:
+    if not (old and new) or len(described) > _MAX_NAMED_ROWS or group == BRANCHES:
         after = _contents(new)
         if str(after) == str(_contents(old)):
             after = Text("The same number, with other models or parts")
@@ -119,9 +134,11 @@ def _contents(rows: Sequence[PrintedRow]) -> Text:
         return NOT_INCLUDED
     if all(row.days for row in rows):
         return _count_days(rows)
+    if rows[0].group == BRANCHES:
+        return Text("{n:server|servers}", n=sum(row.servers for row in rows))
     if len(rows) > 2 * _MAX_NAMED_ROWS:
         return Text("{n:item|items}", n=len(rows))
-    named = [row for row in rows if list(row.cells) != ["cables"]] or rows
+    named = [row for row in rows if next(iter(row.cells), "") != "cables"] or rows
     return Text("{text:title}", text=join_with_and([row.brief or _label_with_value(row) for row in named]))
 
 
