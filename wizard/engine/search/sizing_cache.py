@@ -12,14 +12,13 @@ _Result = TypeVar("_Result")
 
 
 class SizingCache(Generic[_Result]):
-    """The results that were used last. Fewer are kept with branches, since each branch adds to their memory."""
+    """The results that were used last. A result's memory grows with its sites, so their number is limited too."""
 
-    def __init__(self, *, maxsize: int, maxsize_with_branches: int) -> None:
-        self._without_branches = EqualityCache[tuple[object, ...], _Result](maxsize=maxsize)
-        self._with_branches = EqualityCache[tuple[object, ...], _Result](maxsize=maxsize_with_branches)
+    def __init__(self, *, max_results: int, max_sites: int) -> None:
+        self._results = EqualityCache[tuple[object, ...], _Result](maxsize=max_results, max_weight=max_sites)
 
     def get_or_compute(self, answers: Answers, other_inputs: object, compute: Callable[[], _Result]) -> _Result:
         """Return the cached result for these inputs, or compute it."""
-        cache = self._with_branches if answers.branches else self._without_branches
         # The first two tell most entries apart, and are quick to compare.
-        return cache.get_or_compute((answers.relaxed, hash(answers.guests), answers, other_inputs), compute)
+        key = answers.relaxed, hash(answers.guests), answers, other_inputs
+        return self._results.get_or_compute(key, compute, weight=1 + len(answers.branches))
