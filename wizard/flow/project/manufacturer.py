@@ -9,9 +9,12 @@ from typing import Final
 from wizard.model.inputs.answers import with_answers
 from wizard.model.inputs.project import Project
 from wizard.model.parts.catalogue import Catalogue, Platform
+from wizard.model.parts.new_servers import new_servers
 from wizard.model.results.assessment import Assessment
 from wizard.model.results.change_pricing import SizeFunction, feasible_design
+from wizard.model.results.design import Design
 from wizard.model.values.faults import InputFault
+from wizard.model.values.text import Text
 
 USUAL_MANUFACTURER_SETTING: Final = "usual_manufacturer"
 
@@ -57,3 +60,18 @@ def with_fitting_manufacturer(
         if feasible_design(other) is not None:
             return with_any, other
     return project, assessment
+
+
+def chosen_manufacturer(project: Project, design: Design) -> str | None:
+    """Return the project's manufacturer, if all new nodes of a design are from it."""
+    maker = project.preferences.vendor
+    models = [servers.model for servers in new_servers(design.configuration) if servers.cluster is not None]
+    if maker is None or not models or not all(model.is_made_by(maker) for model in models):
+        return None
+    return maker
+
+
+def describe_manufacturer(project: Project, design: Design) -> Text | None:
+    """Name the chosen manufacturer beside a price. It may have been remembered from another project."""
+    maker = chosen_manufacturer(project, design)
+    return None if maker is None else Text("With servers from {name}.", name=maker)

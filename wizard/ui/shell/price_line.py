@@ -5,6 +5,7 @@ from __future__ import annotations
 from PySide6.QtCore import Qt
 from PySide6.QtGui import QResizeEvent
 
+from wizard.flow.project.manufacturer import chosen_manufacturer
 from wizard.flow.results.outcome import estimate_price, offered_solution
 from wizard.flow.self_assessment.result import running_estimate
 from wizard.ui.runtime.exception_guard import guard_exceptions
@@ -77,6 +78,8 @@ class OfferTotalLabel(ElidedLabel):
             return
         budget = assessment.budget_net
         self._price = f"{price_caption(solution.price.years)}: {format_amount(total, assessment)}"
+        if (manufacturer := chosen_manufacturer(session.project, solution)) is not None:
+            self._price = f"{self._price} ({manufacturer})"
         self._remark = "" if budget is None else f", {describe_budget_gap(total, assessment)}"
         self._fit_text()
         set_style_property(self, "level", "warning" if budget is not None and total > budget else "")
