@@ -10,6 +10,7 @@ from tests.benchmarks.commands import measure_command, needs_peak_memory
 from tests.benchmarks.runs import RUNS, print_runs
 from tests.benchmarks.scale import scaled
 from tests.support.deals import Deal
+from wizard.flow.scenarios.budget_range import find_range
 from wizard.persistence.projects import read_project
 
 
@@ -128,3 +129,31 @@ def test_command_for_one_site(tmp_path, monkeypatch, command, vms):
     else:
         usage = measure_command(f"quote, {vms} VMs", "quote", path, out=tmp_path / "offer")
     assert usage.megabytes
+
+
+@pytest.mark.parametrize("has_sites", [False, True])
+def test_the_cards_of_a_budget_that_is_too_low(baseline, tmp_path, has_sites):
+    """80 VMs at one site, or 29 from one manufacturer with a standby site and four branches."""
+    rows = vm_rows(scaled(29 if has_sites else 80, 5), 1)
+    answers = {}
+    if has_sites:
+        rows += [row | {"standby": False} for row in vm_rows(3, 2, "Shop")]
+        sites = [{"name": "HQ"}, {"name": "DR", "role": "standby"}]
+        answers = {
+            "sites": [*sites, {"name": "Shop", "role": "branch", "count": 4, "ha": False}],
+            "site_links": [{"between": ["HQ", "DR"]}],
+            "availability": {"survive_site_loss": True},
+            "preferences": {"vendor": "Dell"},
+        }
+    unlimited = Deal(read_project(write_deal(tmp_path / "unlimited.rackwright", rows, **answers)))
+    budget = int(find_range(unlimited.pricer).cheapest_net * 97 / 100)
+    path = write_deal(tmp_path / "low.rackwright", rows, budget={"net": budget}, **answers)
+
+    def seconds(checkout):
+        with start_script(checkout, tmp_path / checkout.name, "budget_cards.py", path) as script:
+            return json.load(script.stdout)
+
+    pairs = [(seconds(ROOT), seconds(baseline)) for _ in range(scaled(3, 1))]
+    current, earlier = map(fastest, zip(*pairs, strict=True))
+    print_ratios(f"Budget step, now and in {baseline.name}", current, earlier)
+    assert current.keys() == earlier.keys()

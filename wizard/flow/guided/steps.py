@@ -20,7 +20,7 @@ from wizard.flow.project.site_layout import (
     site_layout,
     site_names,
 )
-from wizard.flow.results.outcome import budget_gap, budget_shortfall, estimate_price, offered_headline, offered_solution
+from wizard.flow.results.outcome import budget_shortfall, estimate_price, offered_headline, offered_solution
 from wizard.model.imported.vm_proposals import open_proposal_count
 from wizard.model.inputs.project import Availability, Keep, Project
 from wizard.model.inputs.site_settings import with_site_settings_in_groups
@@ -258,10 +258,7 @@ def _budget_problems(project: Project, assessment: Assessment | None) -> list[St
     excess = None if assessment is None else budget_shortfall(assessment)
     if assessment is None or excess is None:
         return []
-    gap = budget_gap(assessment)
     text = Text("{missing:estimate} {currency} over budget", missing=excess, currency=assessment.currency)
-    if gap is not None:
-        text = Text("{gap:number} {currency} too low", gap=gap, currency=assessment.currency)
     return [StepProblem(BUDGET_VERDICT, text)]
 
 

@@ -145,15 +145,20 @@ def budget_gap(assessment: Assessment, cheapest_net: Decimal | None = None) -> D
     return Decimal(ceil(lowest - budget))
 
 
-def describe_gap(assessment: Assessment, cheapest_net: Decimal | None = None) -> Text | None:
-    """Say what a budget lacks: for the cheapest design, or else for the offer itself."""
+def describe_excess(assessment: Assessment) -> Text | None:
+    """Say by how much the offer exceeds the budget, if it does."""
     excess = budget_shortfall(assessment)
     if excess is None:
         return None
+    text = Text("The offer costs {excess:estimate} {currency} more than the budget")
+    return text.filled(excess=excess, currency=assessment.currency)
+
+
+def describe_gap(assessment: Assessment, cheapest_net: Decimal | None = None) -> Text | None:
+    """Say what a budget lacks: for the cheapest design, or else for the offer itself."""
     gap = budget_gap(assessment, cheapest_net)
-    if gap is None:
-        text = Text("The offer costs {excess:estimate} {currency} more than the budget")
-        return text.filled(excess=excess, currency=assessment.currency)
+    if gap is None or budget_shortfall(assessment) is None:
+        return describe_excess(assessment)
     return Text(
         "Your requirements exceed the budget by at least {gap:number} {currency}", gap=gap, currency=assessment.currency
     )

@@ -9,14 +9,17 @@ from PySide6.QtCore import QMargins, Qt
 from PySide6.QtWidgets import QGridLayout, QHBoxLayout
 
 from wizard.flow.scenarios.budget_answer import BudgetCard
+from wizard.model.labels.names import join_with_and
 from wizard.model.values.text import Text
 from wizard.ui.budget.bar import BudgetBar
 from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import localise, tr
 from wizard.ui.widgets.base import Card, clear_layout, create_button, create_label, set_style_property, show_text
+from wizard.ui.widgets.busy import DeferredProgressBar
 from wizard.ui.widgets.results.price import format_amount
 
-_UNFOLDED_LOSSES: Final = 2
+_LISTED_LOSSES: Final = 3
+"""The lowered rules after these share one sentence."""
 
 
 class BudgetCardView(Card):
@@ -38,9 +41,7 @@ class BudgetCardView(Card):
         self.failure = create_label("", wrap=True)
         self._losses_title = create_label(tr("Trade-offs"), "caption")
         self._losses = QGridLayout()
-        self.more_button = create_button("", "link")
-        self.more_button.setCheckable(True)
-        self.more_button.toggled.connect(self._show_losses)
+        self.further_losses = create_label("", "caption", wrap=True)
         self.button = create_button("")
         self.button.clicked.connect(self._on_apply)
         self.offered = create_label(f"✓ {tr('Offered')}", "label")
@@ -53,9 +54,6 @@ class BudgetCardView(Card):
         price_row.setSpacing(8)
         price_row.addWidget(self.price, 1)
         price_row.addWidget(self.gap, 0, Qt.AlignmentFlag.AlignVCenter)
-        losses_row = QHBoxLayout()
-        losses_row.addWidget(self._losses_title, 1)
-        losses_row.addWidget(self.more_button, 0, Qt.AlignmentFlag.AlignBottom)
         self._losses.setColumnStretch(1, 1)
         self._losses.setHorizontalSpacing(6)
         for label in (self._failure_title, self._losses_title, self.lost_prices):
@@ -68,8 +66,9 @@ class BudgetCardView(Card):
         self.body.addLayout(price_row)
         for widget in (self.bar, self._failure_title, self.failure):
             self.add(widget)
-        self.body.addLayout(losses_row)
+        self.add(self._losses_title)
         self.body.addLayout(self._losses)
+        self.add(self.further_losses)
         self.body.addStretch(1)
         self.add(self.lost_prices)
         self.body.addSpacing(5)
@@ -93,7 +92,7 @@ class BudgetCardView(Card):
         set_style_property(self.gap, "level", "warning" if is_over else "")
 
     def show_card(self, card: BudgetCard) -> None:
-        """Show a design, with its lowered rules folded."""
+        """Show a design with all that it gives up."""
         if card is self.card:
             return
         self.card = card
@@ -123,28 +122,37 @@ class BudgetCardView(Card):
             None, (card.headline, card.node, card.failure, *card.changes, *card.concessions, card.lost_prices)
         )
         self.button.setAccessibleDescription(". ".join(map(_as_item, facts)))
-        self.more_button.setChecked(False)
-        self._show_losses()
+        self._show_losses(card)
 
-    def _show_losses(self) -> None:
-        assert self.card is not None
-        losses = (*self.card.changes, *self.card.concessions)
-        # Only lowered rules are folded. A single one needs no more room than its link.
-        unfolded = max(_UNFOLDED_LOSSES, len(self.card.changes))
-        folded = len(losses) - unfolded
-        is_open = self.more_button.isChecked() or folded <= 1
+    def _show_losses(self, card: BudgetCard) -> None:
+        losses = (*card.changes, *card.concessions)
+        listed = max(_LISTED_LOSSES, len(card.changes))
+        if len(losses) == listed + 1:  # A single one needs no more room than its sentence.
+            listed += 1
         clear_layout(self._losses)
-        for row, loss in enumerate(losses if is_open else losses[:unfolded]):
+        for row, loss in enumerate(losses[:listed]):
             self._losses.addWidget(create_label("•", "quiet"), row, 0, Qt.AlignmentFlag.AlignTop)
             self._losses.addWidget(create_label(_as_item(loss), wrap=True), row, 1)
         self._losses_title.setVisible(bool(losses))
-        self.more_button.setText(tr("Show fewer") if is_open else tr("{n} more", n=folded))
-        self.more_button.setAccessibleName(f"{self.title.text()}: {self.more_button.text()}")
-        self.more_button.setVisible(folded > 1)
+        further = losses[listed:]
+        show_text(self.further_losses, tr("Also {what}.", what=join_with_and(further)) if further else "")
 
     def _on_apply(self) -> None:
         assert self.card is not None
         self._session.apply_priced(self.card.change)
+
+
+class ReservedCard(Card):
+    """The place of a card that is still being priced. It shows no amount, since any would be provisional."""
+
+    def __init__(self) -> None:
+        super().__init__()
+        progress = DeferredProgressBar(tr("Calculating …"))
+        progress.setRange(0, 0)
+        progress.setFixedHeight(4)
+        self.add(create_label(tr("Calculating …"), "quiet"))
+        self.add(progress)
+        self.body.addStretch(1)
 
 
 def _as_item(text: Text) -> str:
