@@ -122,11 +122,11 @@ class CustomerRow(SubjectRow):
 class UsualDetailsRow(SubjectRow):
     """Details that the branding can supply. The row opens when the offer starts to lack one, and never by typing."""
 
-    def add_fields(self, usual: Sequence[LineField | AddressField], *others: FormField) -> None:
+    def add_fields(self, usual: Sequence[LineField | AddressField], *others: FormField, columns: int = 2) -> None:
         """Add the fold. The ``usual`` fields show the branding's values in grey."""
         self._usual = usual
         self._asked: set[str] = set()
-        self.fields = ProjectFields(self.session, *usual, *others)
+        self.fields = ProjectFields(self.session, *usual, *others, columns=columns)
         self.remember = RememberDetails(self.session, f"remember-{self.subject}")
         self.fold = self.add_fold(f"change-{self.subject}", self.fields, self.remember)
         self.fold.button.clicked.connect(self._focus_first_field)

@@ -56,7 +56,7 @@ class RowsCard(Card):
         yield self.texts
         yield SellerRow(session)
         self.warranty = WarrantyRow(session)
-        yield TermsRow(session, self.warranty)
+        yield TermsRow(session)
         yield self.warranty
         self.prices = PricesRow(session)
         yield self.prices

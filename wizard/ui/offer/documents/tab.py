@@ -180,7 +180,7 @@ class DocumentsTab(OfferTab):
         self.preview.setVisible(displayed is not None)
         self.preview.refresh()
         yield
-        if displayed is not None and self._is_offer and self.card.advice.warnings_fold.is_open:
+        if displayed is not None and self._is_offer and self.card.advice.fold.is_open:
             yield from self.card.advice.warnings.refresh_in_steps(displayed)
 
     def _show_rows(self) -> None:
@@ -322,9 +322,6 @@ class DocumentsTab(OfferTab):
     def hideEvent(self, event: QHideEvent) -> None:
         super().hideEvent(event)
         self.stop_waiting()
-        if self._offer is not None:
-            self.card.warranty.stop_asking()
-            self._show_footer()
 
 
 def _save_title(kinds: Sequence[FileKind]) -> str:

@@ -18,33 +18,24 @@ from wizard.ui.widgets.fields.project_fields import create_field, create_line_fi
 
 
 class WarrantyRow(SubjectRow):
-    """Asks for a missing warranty. It stays until the user leaves; then the warranty is one of the terms."""
+    """The warranty that the offer promises."""
 
     def __init__(self, session: Session) -> None:
         super().__init__(session, tr("Warranty"), "warranty")
-        self.is_asked = False
         self._field = create_line_field(session, "offer.warranty").without_label()
         self._remember = RememberDetails(session, "remember-warranty")
         self.body.setContentsMargins(0, 3, 0, 3)
         self.body.addWidget(self._field)
         self.body.addWidget(self._remember)
-        session.replaced.connect(self.stop_asking)
-
-    def stop_asking(self) -> None:
-        """Let a stated warranty join the terms."""
-        self.is_asked = False
 
     def show_state(self, state: RowState) -> None:
         super().show_state(state)
         offer = state.offer
-        is_draft = state.is_offer and offer is not None and offer.draft
-        is_remarked = offer is not None and any(remark.subject == "warranty" for remark in offer.remarks)
         stated = "" if offer is None else offer.particulars.warranty
-        self.is_asked = is_draft and (self.is_asked or bool(self.points) or (is_remarked and not stated))
-        self.setVisible(self.is_asked)
+        self.setVisible(state.is_offer)
         self._field.set_placeholder(stated or localise(FIELDS["offer.warranty"].hint))
         self._field.refresh()
-        self._remember.offer_details(set(COMMERCIAL_TERM_KINDS) if stated else set())
+        self._remember.offer_details({"warranty"} if stated else set())
 
     def is_settled(self, state: RowState) -> bool:
         return state.offer is not None and bool(state.offer.particulars.warranty)
@@ -53,17 +44,15 @@ class WarrantyRow(SubjectRow):
 class TermsRow(UsualDetailsRow):
     """The commercial terms in one line. A bid has the buyer's date and term instead of a validity."""
 
-    def __init__(self, session: Session, warranty: WarrantyRow) -> None:
-        """``warranty`` must be given each state first."""
+    def __init__(self, session: Session) -> None:
         super().__init__(session, tr("Terms"), "terms")
-        self._warranty = warranty
-        usual = [create_line_field(session, f"offer.{name}") for name in COMMERCIAL_TERM_KINDS]
+        usual = [create_line_field(session, f"offer.{name}") for name in COMMERCIAL_TERM_KINDS if name != "warranty"]
         valid_days = create_line_field(session, "offer.valid_days")
         valid_days.set_placeholder(str(offer_defaults()["valid_days"]))
         paths = ("offer.binding_until", "budget.subscription_years", "offer.validity_reason")
         others = [valid_days, *(create_field(session, path) for path in paths)]
         self._by_path = {field.path: field for field in (*usual, *others)}
-        self.add_fields(usual, *others)
+        self.add_fields(usual, *others, columns=1)
 
     def show_state(self, state: RowState) -> None:
         super().show_state(state)
@@ -72,19 +61,19 @@ class TermsRow(UsualDetailsRow):
         details = self.details(state)
         is_bid = terms.mode == "tender"
         is_shortened = state.internal is not None and state.internal.validity_limited_by is not None
+        asks_for_longer = terms.valid_days is not None or terms.binding_until is not None or bool(self.points)
         shown = {
-            "offer.warranty": not self._warranty.is_asked,
             "offer.valid_days": not is_bid,
             "offer.binding_until": is_bid or terms.binding_until is not None,
             "budget.subscription_years": is_bid,
-            "offer.validity_reason": is_shortened or bool(terms.validity_reason),
+            "offer.validity_reason": (is_shortened and asks_for_longer) or bool(terms.validity_reason),
         }
         for path, is_shown in shown.items():
             field = self._by_path[path]
             field.setVisible(is_shown or field.hasFocus() or path in self.session.drafts)
         self.fields.close_gaps()
         self.show_details(state, self._missing(state) | {point.action.template for point in self.points})
-        parts = [details.delivery, details.payment, "" if self._warranty.is_asked else details.warranty]
+        parts = [details.delivery, details.payment]
         if state.internal is not None:
             parts.append(_describe_validity(state.internal))
         self.show_summary(" · ".join(filter(None, parts)), tr("Delivery, payment and validity"))
