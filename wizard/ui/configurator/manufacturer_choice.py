@@ -48,6 +48,9 @@ class ManufacturerChoice(QWidget):
         self.label.setBuddy(self.list)
         self.remember_button = create_button(tr("Remember"), "link", name="remember-manufacturer")
         self.remember_button.clicked.connect(self._remember)
+        self._just_remembered: str | None = None
+        """The saved setting, while the link confirms it."""
+        self._reserve_remember_place()
         row = QHBoxLayout(self)
         row.setContentsMargins(0, 0, 0, 0)
         for widget in (self.label, self.list, self.remember_button):
@@ -55,6 +58,18 @@ class ManufacturerChoice(QWidget):
         no_prices: _Prices = {}
         self.pricer = BackgroundPricer(session, self._price, no_prices, self.list.view())
         self.pricer.priced.connect(self.refresh)
+
+    def _reserve_remember_place(self) -> None:
+        """Keep the list where it is when the link appears, so that no click meant for the list hits the link."""
+        button = self.remember_button
+        policy = button.sizePolicy()
+        policy.setRetainSizeWhenHidden(True)
+        button.setSizePolicy(policy)
+        widths = []
+        for text in (_remembered_text(), tr("Remember")):
+            button.setText(text)
+            widths.append(button.sizeHint().width())
+        button.setFixedWidth(max(widths))
 
     @property
     def _choice(self) -> str | None:
@@ -140,7 +155,12 @@ class ManufacturerChoice(QWidget):
         saved = self._session.services.preferences.get(USUAL_MANUFACTURER_SETTING) or None
         # New projects would not take a manufacturer that is missing from the partner's price list.
         can_be_usual = choice is None or (choice in self._makers and choice not in self._with_example_prices)
-        self.remember_button.setVisible(choice != saved and can_be_usual)
+        if self._just_remembered != (choice or ""):
+            self._just_remembered = None
+        is_confirming = self._just_remembered is not None
+        self.remember_button.setText(_remembered_text() if is_confirming else tr("Remember"))
+        self.remember_button.setEnabled(not is_confirming)
+        self.remember_button.setVisible(is_confirming or (choice != saved and can_be_usual))
         self.remember_button.setToolTip(self._describe_new_projects())
 
     def _describe_new_projects(self) -> str:
@@ -150,6 +170,11 @@ class ManufacturerChoice(QWidget):
 
     def _remember(self) -> None:
         self._session.services.preferences.set(USUAL_MANUFACTURER_SETTING, self._choice or "")
+        self._just_remembered = self._choice or ""
         self.list.setFocus()
         self._show_remember()
         announce(self._describe_new_projects())
+
+
+def _remembered_text() -> str:
+    return f"✓ {tr('Saved')}"
