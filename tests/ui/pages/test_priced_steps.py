@@ -216,3 +216,17 @@ def test_a_backup_that_is_full_sooner_has_its_own_date(open_window):
     first = first_limit(person.session.assessment.chosen.runway)
     assert first.resource == "backup"
     assert page.load.heading.text().endswith(f"\nBackup space until {first.until:%B %Y}")
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("guests", [5, 40])
+def test_the_rows_of_availability_stay_in_place_while_their_prices_arrive(open_window, guests):
+    person, page = open_project(open_window, StepId.AVAILABILITY, workload={"groups": [GROUP | {"count": guests}]})
+    page.pricer.discard()
+    person.rest()
+    assert page.pricer.prices.levels is None
+    rows = [page.backups.rows[name] for name in ("backup", "retention", "offsite", "offline")]
+    waiting = [row.mapTo(page, row.rect().topLeft()).y() for row in rows]
+    page.pricer.update()
+    wait_for(person, page.pricer)
+    assert [row.mapTo(page, row.rect().topLeft()).y() for row in rows] == waiting

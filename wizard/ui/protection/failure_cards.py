@@ -29,6 +29,8 @@ from wizard.ui.widgets.priced_choices import PricedTile, format_difference
 from wizard.ui.widgets.responsive_columns import ResponsiveColumns
 
 _MIN_CARD_WIDTH: Final = 215
+_USUAL_LINES: Final = 3
+"""Those of a description: the design, its outage and its data loss."""
 
 
 class FailureCard(PricedTile):
@@ -38,6 +40,7 @@ class FailureCard(PricedTile):
         super().__init__(localise(LEVEL_TITLES[level]), "…", name=f"level-{level}", picture=protection_scene(level))
         self._is_plain = is_plain
         self.level = level
+        self.reserve_lines(_USUAL_LINES)
 
     def show_design(self, change: PricedChange | None) -> None:
         """Describe the level's design; ``change`` is None until that is known."""

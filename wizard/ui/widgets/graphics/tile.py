@@ -70,6 +70,12 @@ class TileButton(QPushButton):
         self._description.setText(text)
         self.setMinimumHeight(self._layout_height(self.width()))
 
+    def reserve_lines(self, lines: int) -> None:
+        """Keep room for a description that arrives later."""
+        self._description.ensurePolished()
+        self._description.setMinimumHeight(lines * self._description.fontMetrics().lineSpacing())
+        self._description.setAlignment(Qt.AlignmentFlag.AlignTop)
+
     def mark_description(self, *, is_warning: bool) -> None:
         """Show the text below the title in the colour of a warning, or not."""
         set_style_property(self._description, "level", "warning" if is_warning else "")
