@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
+from dataclasses import replace
 from functools import partial
 from pathlib import Path
 from typing import Final, TypeVar
@@ -237,6 +238,9 @@ class BrandingTool(EditingTool):
     def _on_loaded(self, status: str, brand: Brand, origin: StoredVersion | None) -> None:
         if self.editor.dirty:  # The user has typed while the files were being read again.
             return
+        if origin is None and not brand.name:  # A first branding starts with what was entered under Seller.
+            terms = self.session.project.offer
+            brand = replace(brand, name=terms.vendor, address=terms.address)
         self.editor.open(brand, origin)
         self.status.setText(status)
         self.mark_ready()
