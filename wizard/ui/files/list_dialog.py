@@ -155,9 +155,11 @@ class ImportReviewDialog(QDialog):
             text = tr("The project already has {n:VM|VMs}. What do you want to do with them?", n=self._existing_guests)
             answers = [(tr("Add to them"), self._on_add), (tr("Replace them"), self._on_replace)]
             chosen = [self.replaces is False and not self.updates, self.replaces is True]
-            if self._imported is not None:
+            if self.updates:  # The main button does that.
+                text = tr("This list updates the project’s {n:VM|VMs}. Instead, you can:", n=self._existing_guests)
+            elif self._imported is not None:
                 answers.append((tr("Update them"), self._on_update))
-                chosen.append(self.updates)
+                chosen.append(False)
             buttons = self._add_question("question-guests", text, answers, unanswered=self.replaces is None)
             for answer_button, is_chosen in zip(buttons, chosen, strict=True):
                 answer_button.setCheckable(True)
