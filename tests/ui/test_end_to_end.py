@@ -108,8 +108,8 @@ def check_panel(person: Person, assessment: dict[str, Any], design: dict[str, An
     assert person.session.assessment.chosen.node_count == nodes
     cores = f"{compute['cores_needed_after_failure']} of {compute['cores_after_failure']}"
     assert person.figure("cores") == cores
-    memory = compute["memory_needed_after_failure_bytes"], compute["memory_after_failure_bytes"]
-    assert person.figure("memory") == "{:,} of {:,} GiB".format(*(size // 2**30 for size in memory))
+    needed_gib = -(-compute["memory_needed_after_failure_bytes"] // 2**30)
+    assert person.figure("memory") == f"{needed_gib:,} of {compute['memory_after_failure_bytes'] // 2**30:,} GiB"
     load = Load(storage["needed_bytes"], storage["usable_bytes"])
     assert person.figure("storage") == format_load(load, "storage", ENGLISH)
     assert person.price() == f"{Decimal(design['price']['total_net']):,.0f}\xa0EUR"
