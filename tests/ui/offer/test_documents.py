@@ -98,7 +98,7 @@ def test_a_sale_below_cost_shows_no_cost_in_documents_and_is_settled_in_prices(p
     edit_cell(person, 0, "unit_net", "1000")
     edit_cell(person, 1, "purchase_net", "777.77 each")  # is refused
     make_binding(person)
-    for name in ("offer-notes", "confirmation-details", "offer-warnings"):
+    for name in ("offer-advice", "confirmation-details"):
         click(person, name)
     texts = [person.words(person.window)]
     for widget in filter(QWidget.isVisible, person.window.findChildren(QWidget)):

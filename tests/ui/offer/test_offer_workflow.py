@@ -30,7 +30,7 @@ def click_button(person: Person, name: str) -> None:
 def test_a_remedy_is_offered_as_an_option_or_applied_in_one_click(person: Person) -> None:
     session = person.session
     open_documents(person)
-    click_button(person, "offer-warnings")
+    click_button(person, "offer-advice")
     total = session.offer_total()
     click_button(person, "option-offsite")
     offer = session.make_offer()
@@ -53,7 +53,7 @@ def test_a_fix_has_the_title_of_its_price_and_can_be_included_after_sending(pers
     person.go(StepId.OFFER)
     person.wait()
     open_documents(person)
-    click_button(person, "offer-warnings")
+    click_button(person, "offer-advice")
     assert "4 nodes instead of 3" in person.words()
 
     session.apply_change(deal.plus("memory_per_node").project, Text("Memory"))
@@ -70,7 +70,7 @@ def test_a_fix_has_the_title_of_its_price_and_can_be_included_after_sending(pers
 def test_a_reason_dismisses_a_warning_until_it_is_undone(person: Person) -> None:
     person.session.apply_change(with_answer(person.session.project, "backup.wanted", False), Text("Backup"))
     open_documents(person)
-    click_button(person, "offer-warnings")
+    click_button(person, "offer-advice")
     (key,) = [finding.key for finding in person.session.make_offer().findings if finding.level == "warning"]
     click_button(person, "aside-recovery.backup_interval_minutes")
     path = next(field_path for field_path in person.paths() if field_path.startswith(f"offer.set_aside.{key}"))

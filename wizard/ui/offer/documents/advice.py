@@ -22,6 +22,7 @@ from wizard.flow.offer.open_questions import with_licence_answer
 from wizard.flow.today.plan import with_open_proposals_accepted
 from wizard.model.imported.vm_proposals import open_proposal_count
 from wizard.model.inputs.licence_moves import open_licence_questions
+from wizard.model.labels.names import join_with_and
 from wizard.model.results.licence_notes import separate_licence_note
 from wizard.model.sales.offer import Offer, RemarkKind
 from wizard.model.values.text import Text
@@ -99,14 +100,13 @@ class _NoteRows(QWidget):
 
 
 class AdviceRow(SubjectRow):
-    """Notes with their optional answers, and warnings with the upgrades that mend them. Both are folded."""
+    """Notes with their optional answers, and warnings with the upgrades that mend them. They share a fold."""
 
     def __init__(self, session: Session) -> None:
         super().__init__(session, tr("Advice"), "upgrades")
         self._notes = {kind: _NoteRows() for kind in (*_WITH_ANSWERS, None)}
         self.warnings = WarningsList(session)
-        self.notes_fold = self.add_fold("offer-notes", *self._notes.values(), has_arrow=True)
-        self.warnings_fold = self.add_fold("offer-warnings", self.warnings, has_arrow=True)
+        self.fold = self.add_fold("offer-advice", self.warnings, *self._notes.values(), has_arrow=True)
         self.head.addStretch(1)
 
     def show_state(self, state: RowState) -> None:
@@ -119,15 +119,16 @@ class AdviceRow(SubjectRow):
         for kind, rows in self._notes.items():
             rows.show_notes([localise(note) for note in notes if kinds.get(note) == kind])
             rows.answers.show_answers(self._optional_answers(kind) if state.offer.draft else ())
-        self.notes_fold.set_title(tr("{n:note|notes}", n=len(notes)))
-        self.notes_fold.button.setVisible(bool(notes))
-        self.notes_fold.setVisible(bool(notes))
-        count = len(listed_warnings(state.internal))
-        self.warnings_fold.set_title(tr("{n:warning|warnings} and upgrades", n=count) if count else tr("Upgrades"))
+        subjects = [Text("upgrades")]
+        if notes:
+            subjects.insert(0, Text("{n:note|notes}", n=len(notes)))
+        if count := len(listed_warnings(state.internal)):
+            subjects.insert(0, Text("{n:warning|warnings}", n=count))
+        self.fold.set_title(tr("{text:title}", text=join_with_and(subjects)))
 
     def go_to_point(self) -> None:
-        self.warnings_fold.button.setChecked(True)
-        self.warnings_fold.button.setFocus(Qt.FocusReason.TabFocusReason)
+        self.fold.button.setChecked(True)
+        self.fold.button.setFocus(Qt.FocusReason.TabFocusReason)
 
     def _list_notes(self, offer: Offer) -> Iterator[Text]:
         yield from advice_notes(offer)

@@ -48,6 +48,7 @@ class TextsRow(SubjectRow):
         )
         self.fold = self.add_fold("change-texts", self.introduction, self.reason)
         self.fold.body.setSpacing(8)
+        self.fold.toggled.connect(self._show_summary)
 
     def _written_now(self, text: str) -> SellerText:
         assert self._offer is not None
@@ -75,14 +76,21 @@ class TextsRow(SubjectRow):
         self.introduction.show_text(standard, localise(outdated))
         self.reason.setVisible(offer.draft and bool(offer.project.revisions))
         self.reason.refresh()
-        if outdated is not None:
-            self.show_summary(tr("Check your introduction"))
-        else:
-            self.show_summary(offer.introduction or offer.revision_reason, tr("Standard texts"))
         set_style_property(self.summary, "level", "" if outdated is None else "warning")
         if outdated is not None and not self._was_outdated:
             self.fold.button.setChecked(True)
         self._was_outdated = outdated is not None
+        self._show_summary()
+
+    def _show_summary(self) -> None:
+        """Show the seller's words, unless the open editor has them."""
+        offer = self._offer
+        if self._was_outdated:
+            self.show_summary(tr("Check your introduction"))
+        elif offer is None or self.fold.is_open:
+            self.show_summary("")
+        else:
+            self.show_summary(offer.introduction or offer.revision_reason, tr("Standard texts"))
 
     def is_settled(self, state: RowState) -> bool:
         return state.offer is not None and bool(state.offer.introduction)
