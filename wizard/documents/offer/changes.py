@@ -18,7 +18,6 @@ _MAX_UNCHANGED_LABELS = 24
 def revision_blocks(source: DocumentSource) -> Iterator[Block]:
     """Yield a revision's reason, the difference of the totals, and what has changed."""
     offer = source.offer
-    render = source.formatter.render
     changes = offer.revision_changes
     if offer.revision_reason and source.has_sellers_language:
         yield Paragraph(" ".join(offer.revision_reason.split()), "lead")
@@ -28,7 +27,6 @@ def revision_blocks(source: DocumentSource) -> Iterator[Block]:
         yield from stored_summary_blocks(source)
     else:
         yield from _summary_blocks(source, changes)
-    yield Heading(2, render(Text("The solution")), "solution", front_matter=True)
 
 
 def _summary_blocks(source: DocumentSource, changes: RevisionChanges) -> Iterator[Block]:

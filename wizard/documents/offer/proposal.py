@@ -5,9 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Final
 
-from wizard.documents.blocks import Block, KeyFigure, KeyFigures, Paragraph
+from wizard.documents.blocks import Block, Heading, KeyFigure, KeyFigures, Paragraph
 from wizard.documents.formatting import MAX_SENTENCE_LENGTH, truncate_line
-from wizard.documents.offer.changes import revision_blocks
 from wizard.documents.offer.crowding import Crowding
 from wizard.documents.offer.existing_servers import describe_decision
 from wizard.documents.offer.key_facts import FACTS_PER_ROW, beside_picture, key_facts
@@ -27,12 +26,11 @@ _MAX_PARAGRAPHS: Final = 2
 
 
 def proposal_blocks(source: DocumentSource, crowding: Crowding) -> Iterator[Block]:
-    """Yield the notes on what the design misses, a revision's changes, the introduction, the facts and the picture."""
+    """Yield the introduction, the facts and the picture. After a revision's changes, they have a heading."""
     offer = source.offer
     render = source.formatter.render
-    yield from blocker_notes(source)
-    yield from missed_requirement_notes(source)
-    yield from revision_blocks(source)
+    if offer.changes_since:
+        yield Heading(2, render(Text("The solution")), "solution", front_matter=True)
     if goal := truncate_line(offer.project.offer.goal, MAX_SENTENCE_LENGTH):
         yield Paragraph(goal, "lead")
     own_words = offer.introduction.strip() if source.has_sellers_language else ""

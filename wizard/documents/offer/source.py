@@ -56,6 +56,8 @@ class DocumentSource:
     edition: Edition = "complete"
     merge_identical_sites: bool = False
     """Whether identical sites share one calculation. In a workbook each site has its own, editable one."""
+    pages_flow: bool = False
+    """Whether a word processor breaks the pages, so that no text can refer to one."""
     site: int | None = None
     """Number of the fleet site being described; figures link to that site's calculations."""
     chapters: frozenset[str] | None = None

@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Sequence
+from functools import partial
 from typing import Any
 
 import docx
@@ -11,27 +13,85 @@ from docx.opc.constants import RELATIONSHIP_TYPE
 from docx.oxml.ns import qn
 from docx.shared import Pt
 
-from wizard.documents.blocks import Document
-from wizard.documents.offer.branding import BrandStyle
+from wizard.documents.blocks import Block, Document
+from wizard.documents.offer.branding import BrandStyle, load_brand_style
+from wizard.documents.offer.document import offer_document
+from wizard.documents.offer.editions import Edition
 from wizard.documents.office_files import logo_image, save_reproducibly, set_properties
-from wizard.documents.page_theme import BOTTOM_MARGIN, PAGE_SIZES, TEXT_WIDTH, TOP_MARGIN
+from wizard.documents.page_theme import BOTTOM_MARGIN, PAGE_SIZES, TEXT_WIDTH, TOP_MARGIN, PageSize, PageTheme
 from wizard.documents.word.blocks import WordBlockWriter
-from wizard.documents.word.pictures import add_picture
+from wizard.documents.word.heights import content_height, text_height
+from wizard.documents.word.pictures import add_picture, fitted_size
 from wizard.documents.word.styles import add_styled_text, define_styles, xml_element
+from wizard.model.inputs.brand import Brand
+from wizard.model.sales.offer import Offer
+from wizard.model.values.text import Language
 
 _DEFAULT_STYLE = BrandStyle()
 _MAX_LOGO_SIZE = (170.0, 36.0)
+_LOGO_GAP = 6.0
+_HEADER_DISTANCE = 24.0
+"""From the paper's edge to the header, and to the footer [pt]."""
+_USABLE_SHARE = 0.96
+"""The heights are estimates, and a font that stands in for Arial may have taller lines."""
 _PAGE_FIELDS = {"{page}": "PAGE", "{pages}": "NUMPAGES"}
+
+
+def offer_docx(
+    offer: Offer, language: Language, edition: Edition, brand: Brand | None, chapters: frozenset[str] | None
+) -> bytes:
+    """Return an offer document as a Word file whose first page has the total.
+
+    Raises
+    ------
+    BrandError
+        If the branding cannot be used.
+    """
+    brand_style = load_brand_style(brand)
+    file = _empty_file(brand_style, language)
+    height = _first_page_height(PAGE_SIZES[offer.paper_size], brand_style)
+    fits = partial(_fits_page, file, language, brand_style.look, height)
+    document = offer_document(
+        offer, language, brand_style.look.measure, edition, brand, chapters, fits, pages_flow=True
+    )
+    return _write_document(file, document, brand_style)
 
 
 def render_docx(document: Document, brand_style: BrandStyle = _DEFAULT_STYLE) -> bytes:
     """Render a document as a Word file with a branding's logo, colours and letterhead."""
+    return _write_document(_empty_file(brand_style, document.language), document, brand_style)
+
+
+def _empty_file(brand_style: BrandStyle, language: Language) -> Any:
     file = docx.Document()
-    define_styles(file.styles, brand_style.look, document.language.tag)
+    define_styles(file.styles, brand_style.look, language.tag)
+    return file
+
+
+def _write_document(file: Any, document: Document, brand_style: BrandStyle) -> bytes:
     _set_up_pages(file, document, brand_style)
-    WordBlockWriter(file, document, brand_style.look).write_blocks()
+    WordBlockWriter(file, document.blocks, document.language, brand_style.look).write_blocks()
     _set_properties(file, document)
     return save_reproducibly(file)
+
+
+def _fits_page(file: Any, language: Language, look: PageTheme, height: float, blocks: Sequence[Block]) -> bool:
+    """Write some blocks into an empty file, measure them, and remove them again."""
+    body = file.element.body
+    WordBlockWriter(file, blocks, language, look, draws_pictures=False).write_blocks()
+    needed = content_height(body, TEXT_WIDTH, look)
+    body.clear_content()
+    return needed <= height * _USABLE_SHARE
+
+
+def _first_page_height(page: PageSize, brand_style: BrandStyle) -> float:
+    """Return the height that the logo and the letterhead leave for the text."""
+    top = TOP_MARGIN
+    if brand_style.logo is not None:
+        _, logo_height = fitted_size(brand_style.logo.getSize(), _MAX_LOGO_SIZE)
+        top = _HEADER_DISTANCE + logo_height + _LOGO_GAP
+    footer = text_height("\n".join((*brand_style.letterhead, "")), "Footer", TEXT_WIDTH, brand_style.look)
+    return page.height - top - max(BOTTOM_MARGIN, _HEADER_DISTANCE + footer)
 
 
 def _set_up_pages(file: Any, document: Document, brand_style: BrandStyle) -> None:
@@ -42,6 +102,7 @@ def _set_up_pages(file: Any, document: Document, brand_style: BrandStyle) -> Non
     section.left_margin = section.right_margin = Pt(page.margin)
     section.top_margin = Pt(TOP_MARGIN)
     section.bottom_margin = Pt(BOTTOM_MARGIN)
+    section.header_distance = section.footer_distance = Pt(_HEADER_DISTANCE)
     section.different_first_page_header_footer = True
     for name in ("Header", "Footer"):
         file.styles[name].paragraph_format.tab_stops.add_tab_stop(Pt(TEXT_WIDTH), WD_TAB_ALIGNMENT.RIGHT)
@@ -49,6 +110,7 @@ def _set_up_pages(file: Any, document: Document, brand_style: BrandStyle) -> Non
     first_header = section.first_page_header.paragraphs[0]
     if (logo := logo_image(brand_style)) is not None:
         add_picture(first_header, logo, _MAX_LOGO_SIZE, document.author)
+        first_header.paragraph_format.space_after = Pt(_LOGO_GAP)
     add_styled_text(first_header, f"\t{document.stamp}", "Header")
     for footer, lines in ((section.first_page_footer, brand_style.letterhead), (section.footer, ())):
         paragraph = add_styled_text(footer.paragraphs[0], "\n".join((*lines, f"{document.footer}\t")), "Footer")

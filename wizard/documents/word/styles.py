@@ -10,6 +10,7 @@ from docx.enum.text import WD_ALIGN_PARAGRAPH
 from docx.oxml import OxmlElement
 from docx.oxml.ns import qn
 from docx.shared import Pt, RGBColor
+from reportlab.lib.styles import ParagraphStyle
 
 from wizard.documents.page_theme import CELL_PADDING, PageTheme
 from wizard.documents.xml_characters import sanitise_xml_text
@@ -45,6 +46,8 @@ _PDF_STYLE_NAMES: Mapping[str, str] = {
     "toc 2": "contents-2",
 }
 """The PDF style that each Word style imitates."""
+_PDF_STYLES_BY_ID = {name.replace(" ", ""): pdf_name for name, pdf_name in _PDF_STYLE_NAMES.items()}
+LINE_SPACING = 1.1
 _KEEP_WITH_NEXT = ("Title", "Heading 1", "Heading 2", "Section", "Lead In", "Cell Group", "Cell Head", "Amount Head")
 RULED_TABLE = "Ruled"
 BORDERLESS_TABLE = "Open"
@@ -67,6 +70,15 @@ def add_styled_text(paragraph: Any, text: str, style: str) -> Any:
     return paragraph
 
 
+def pdf_style_of(style_id: str, look: PageTheme) -> ParagraphStyle:
+    """Return the PDF style from which a Word style has its size and spacing."""
+    return look.style(_PDF_STYLES_BY_ID[style_id])
+
+
+def is_bold(pdf_style: ParagraphStyle, look: PageTheme) -> bool:
+    return pdf_style.fontName not in (look.faces["regular"], look.faces["tabular"])
+
+
 def define_styles(styles: Any, look: PageTheme, language: str) -> None:
     """Define the Word styles from the PDF's fonts and colours, and set the spell-check language."""
     for default in styles.element.xpath("w:docDefaults//w:lang"):
@@ -80,12 +92,13 @@ def define_styles(styles: Any, look: PageTheme, language: str) -> None:
         layout = style.paragraph_format
         font.name = _FONT
         font.size = Pt(pdf_style.fontSize)
-        font.bold = pdf_style.fontName not in (look.faces["regular"], look.faces["tabular"])
+        font.bold = is_bold(pdf_style, look)
         colour: Any = pdf_style.textColor
         font.color.rgb = RGBColor(*colour.bitmap_rgb())
         layout.space_before = Pt(pdf_style.spaceBefore)
         layout.space_after = Pt(pdf_style.spaceAfter)
-        layout.line_spacing = 1.1
+        layout.line_spacing = LINE_SPACING
+        layout.widow_control = True
         layout.keep_with_next = name in _KEEP_WITH_NEXT
         layout.alignment = WD_ALIGN_PARAGRAPH.RIGHT if pdf_style.alignment else None
     colour = look.palette["line"].lstrip("#")

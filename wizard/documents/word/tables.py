@@ -22,7 +22,8 @@ _FONT_WIDTH_MARGIN = 1.15
 
 def add_empty_table(file: Any, shares: Sequence[float], style: str = RULED_TABLE) -> Any:
     """Add a table without rows that spans the text width."""
-    table = file.add_table(0, len(shares), style)
+    table = file.add_table(0, len(shares))
+    table._tbl.tblStyle_val = style  # A lookup by name would scan all styles.
     table.autofit = False
     for column, share in zip(table.columns, shares, strict=True):
         column.width = Pt(TEXT_WIDTH * share / sum(shares))
@@ -55,11 +56,8 @@ def add_table_block(file: Any, block: Table, language: Language, fill: str) -> N
     texts = [_row_texts(block, row, language) for row in block.rows]
     table = add_empty_table(file, _column_widths(block, texts))
     if any(column.title for column in block.columns):
-        headers = (
-            [(column.title, "Cell Head" if column.kind == "text" else "Amount Head")] for column in block.columns
-        )
-        add_row(table, *headers, fill=fill, keep_with_next=True)._tr.trPr.append(xml_element("tblHeader"))
-    for row, following, row_texts in zip(block.rows, (*block.rows[1:], None), texts, strict=True):
+        add_row(table, *_header_cells(block), fill=fill, keep_with_next=True)._tr.trPr.append(xml_element("tblHeader"))
+    for number, (row, row_texts) in enumerate(zip(block.rows, texts, strict=True)):
         cells = [[(text, _cell_style(column, row))] for text, column in zip(row_texts, block.columns, strict=False)]
         for note in filter(None, (row.note, row.second_note)):
             cells[min(block.note_column, len(cells) - 1)].append((note, "Cell Quiet"))
@@ -67,13 +65,28 @@ def add_table_block(file: Any, block: Table, language: Language, fill: str) -> N
             table,
             *cells,
             fill=fill if row.role in ("group", "total") else "",
-            keep_with_next=following is not None and (block.keep_together or following.stays_with(row)),
+            keep_with_next=_stays_with_next(block, number),
         )
         if row.emphasis:
-            tinted = next(number for number, column in enumerate(block.columns) if column.is_tinted)
+            tinted = next(index for index, column in enumerate(block.columns) if column.is_tinted)
             _emphasise(added.cells[tinted].paragraphs[0], row.emphasis)
     if block.caption:
         add_styled_text(file.add_paragraph(), block.caption, "Caption")
+
+
+def _header_cells(block: Table) -> list[CellParagraphs]:
+    columns = block.columns
+    if not any(column.title for column in columns[1:]):  # The title of the whole table spans it.
+        columns = columns[:1]
+    return [[(column.title, "Cell Head" if column.kind == "text" else "Amount Head")] for column in columns]
+
+
+def _stays_with_next(block: Table, number: int) -> bool:
+    """Return whether no page may end after a row. Neither the first nor the last row stands alone."""
+    last = len(block.rows) - 1
+    if number == last:
+        return False
+    return block.keep_together or number in (0, last - 1) or block.rows[number + 1].stays_with(block.rows[number])
 
 
 def _emphasise(paragraph: Any, parts: Sequence[str]) -> None:
