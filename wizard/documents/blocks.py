@@ -53,6 +53,11 @@ class Paragraph:
     emphasis: str = ""
     """A part of the text that is bold."""
 
+    @property
+    def is_lead_in(self) -> bool:
+        """Whether it only introduces what follows."""
+        return self.text.endswith(":")
+
 
 @dataclass(frozen=True, slots=True)
 class KeyFigure:

@@ -38,7 +38,7 @@ def _row_height(row: Any, look: PageTheme) -> float:
 def _paragraph_height(paragraph: Any, width: float, look: PageTheme) -> float:
     spacing = paragraph.find(f"{qn('w:pPr')}/{qn('w:spacing')}")
     if spacing is not None and spacing.get(qn("w:lineRule")) == "exact":
-        return Twips(int(spacing.get(qn("w:line")))).pt
+        return float(Twips(int(spacing.get(qn("w:line")))).pt)
     if paragraph.style == "ListBullet":
         width -= _BULLET_INDENT
     has_bold_part = paragraph.find(f".//{qn('w:b')}") is not None
