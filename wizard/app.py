@@ -178,6 +178,12 @@ def _write_pdf(run: TaskRunner, own: OwnFiles, offer: Offer, language: Language,
     return run(partial(order_pdf, offer, language, own.with_branding(order)))
 
 
+def _list_slides(run: TaskRunner, own: OwnFiles, offer: Offer, language: Language, order: Order) -> tuple[str, ...]:
+    from wizard.flow.quoting import order_slide_titles
+
+    return run(partial(order_slide_titles, offer, language, own.with_branding(order)))
+
+
 def _create_branding_service(run: TaskRunner, on_change: Callable[[], None]) -> BrandingService:
     from wizard.flow.export.branding import BrandingService
 
@@ -227,6 +233,7 @@ def build_services(store: _SettingsStore | None = None) -> Services:
         export_revision=restore_sent_files,
         write_questionnaire=partial(_write_questionnaire, own),
         write_pdf=partial(_write_pdf, run, own),
+        list_slides=partial(_list_slides, run, own),
         read_project=open_project,
         write_project=write_project,
         read_inventory=_read_inventory,

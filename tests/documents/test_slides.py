@@ -12,14 +12,15 @@ from pptx.util import Pt
 
 from tests.support.commands import run_command
 from tests.support.days import DAY
-from tests.support.deals import deal_of
+from tests.support.deals import deal_of, deal_with_partial_standby, vm_groups
+from tests.support.documents.passages import customer_files
 from tests.support.documents.reading import pdf_text
 from tests.support.engine.chosen_designs import BLOCKED, CASES, offer_of
 from tests.support.examples import EXAMPLES, assess_example
 from wizard.flow.export.preparing import build_full_offer
 from wizard.flow.export_options import SLIDE_KINDS, Order
 from wizard.flow.offers import make_offer
-from wizard.flow.quoting import order_contents
+from wizard.flow.quoting import order_contents, order_pdf, order_slide_titles
 from wizard.flow.results.options import keep_option
 from wizard.model.values.faults import InputFault
 from wizard.model.values.text import ENGLISH
@@ -69,7 +70,7 @@ def test_an_ordinary_deal_has_the_offers_total_and_a_breakdown_that_adds_up():
     content = write_slides(offer)
     titles = titles_of(content)
     assert titles[1:3] == ["You run 30 VMs with 4.39 TiB of disks", "3 nodes with Ceph run your VMs"]
-    assert titles[5] == f"{offer.total_net:,.2f} EUR net over 3 years"
+    assert titles[5] == f"The total is {offer.total_net:,.2f} EUR net over 3 years"
     price = slides_of(content)[5]
     (chart,) = charts_of(price)
     assert sum(chart.series[0].values) == pytest.approx(float(offer.total_net), abs=0.001)
@@ -102,7 +103,7 @@ def test_chosen_hardware_fits_and_a_blocked_design_promises_nothing(case):
     titles = " ".join(titles_of(content))
     assert ("does not work as it stands" in titles) == (case in BLOCKED)
     if case in BLOCKED:
-        assert not re.search(r"restart|headroom|runs? your VMs|EUR", titles)
+        assert not re.search(r"restart|headroom|runs? your VMs|failover|EUR", titles)
 
 
 @pytest.mark.slow
@@ -118,7 +119,7 @@ def test_a_single_server_and_a_missing_backup_are_in_the_titles():
 def test_a_package_has_no_breakdown_and_a_sent_offer_is_no_draft():
     deal = deal_of(30).terms(package_price=True).send()
     slides = slides_of(write_slides(full_offer(deal)))
-    (price,) = [slide for slide in slides if slide.shapes.title.text.startswith(f"{deal.total:,.2f}")]
+    (price,) = [slide for slide in slides if f"{deal.total:,.2f}" in slide.shapes.title.text]
     assert charts_of(price) == []
     assert not any("draft" in words_of(slide) for slide in slides)
 
@@ -167,3 +168,63 @@ def test_the_price_names_a_discount_and_marks_nothing_that_it_does_not_list():
     (chart,) = charts_of(price)
     assert list(chart.plots[0].categories)[-1] == "Services"
     assert sum(chart.series[0].values) == pytest.approx(float(deal.total), abs=0.001)
+
+
+@pytest.mark.slow
+def test_a_crowded_price_slide_drops_its_chart_and_keeps_what_the_customer_gets():
+    deal = deal_of(60, "standby", "off-site", "licences").propose_services().terms(discount_percent=3)
+    content = write_slides(full_offer(deal), language("de"))
+    (price,) = [slide for slide in slides_of(content) if "Gesamtpreis" in slide.shapes.title.text]
+    assert "Leistungsumfang" in words_of(price)
+    assert "Nicht enthalten" in words_of(price)
+    assert charts_of(price) == []
+    assert not any("Fortsetzung" in title for title in titles_of(content))
+
+
+@pytest.mark.slow
+def test_a_price_without_yearly_costs_names_no_term():
+    deal = deal_of(30, "running short").propose_services()
+    assert not deal.offer.per_year_net
+    (price,) = [slide for slide in slides_of(write_slides(full_offer(deal))) if "EUR net" in slide.shapes.title.text]
+    assert "Net total by offer section" in words_of(price)
+    assert "years" not in words_of(price)
+
+
+@pytest.mark.slow
+def test_a_standby_site_has_its_times_in_the_requirements_and_in_a_title():
+    content = write_slides(full_offer(deal_of(30, "standby")))
+    (time,) = re.findall(r"Data loss: up to [^;]+; recovery time: (about \d+ \w+)", words_of(slides_of(content)[1]))
+    titles = titles_of(content)
+    assert f"If the main site fails, the manual failover takes {time}" in titles
+    assert any("After a failover, your VMs use" in title for title in titles)
+
+
+@pytest.mark.slow
+def test_a_failover_of_some_vms_says_so_in_its_title():
+    titles = titles_of(write_slides(full_offer(deal_with_partial_standby())))
+    assert any("and covers selected VMs" in title for title in titles)
+
+
+@pytest.mark.slow
+def test_the_titles_name_containers():
+    vms, containers = vm_groups((8, 4, 8, 100), (20, 2, 2, 20))
+    deal = deal_of(workload__groups=[vms, containers | {"kind": "container"}])
+    titles = titles_of(write_slides(full_offer(deal)))
+    assert [title for title in titles if "VMs" in title and "containers" not in title] == []
+    assert sum("containers" in title for title in titles) >= 3
+
+
+@pytest.mark.slow
+def test_the_preview_and_its_pdf_list_the_titles_of_the_file():
+    offer = full_offer(deal_of(30))
+    titles = [title.replace("\xa0", " ") for title in order_slide_titles(offer, ENGLISH, SLIDES)]
+    assert titles == titles_of(write_slides(offer))
+    listed = " ".join(pdf_text(order_pdf(offer, ENGLISH, SLIDES)).split())
+    assert all(f"{number}. {title}" in listed for number, title in enumerate(titles, start=1))
+
+
+@pytest.mark.slow
+def test_the_german_picture_calls_the_storage_ports_a_network():
+    deal = deal_of(30, existing__storage=[{"kind": "iscsi", "usable": "40 TiB", "redundant": True}])
+    slides = customer_files(full_offer(deal), language("de"))["slides"]
+    assert any(re.search(r"Speichernetz \d+ ×", passage.text) for passage in slides)

@@ -181,6 +181,7 @@ def services(sizer: Callable[[Project, date], Assessment] = size) -> Services:
         write_order=write_order,
         write_questionnaire=lambda path, language: None,
         write_pdf=write_pdf,
+        list_slides=lambda offer, language, order: ("New platform", "The solution"),
         send_order=send_order,
         export_revision=restore_sent_files,
         read_project=open_project,

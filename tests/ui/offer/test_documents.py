@@ -8,7 +8,7 @@ import pytest
 from PySide6.QtCore import QEvent, Qt
 from PySide6.QtGui import QKeyEvent
 from PySide6.QtTest import QTest
-from PySide6.QtWidgets import QApplication, QPushButton, QWidget
+from PySide6.QtWidgets import QApplication, QLabel, QPushButton, QWidget
 
 from tests.support.ui.at_offer import click_tab, current_offer_page, open_actions, open_documents
 from tests.support.ui.offer_page import edit_cell, items_tab
@@ -224,6 +224,21 @@ def test_the_slides_are_one_file_and_record_no_revision(person: Person) -> None:
     click(person, "main-action")
     assert [path.suffix for path in person.answers.directory.iterdir()] == [".pptx"]
     assert person.session.project.revisions == ()
+
+
+def test_the_preview_of_the_slides_is_a_list_of_their_titles(person: Person) -> None:
+    preview = open_documents(person).preview
+    person.open_document("slides")
+    assert wait_while(lambda: preview.busy)
+    titles = preview.findChildren(QLabel, "slide-title")
+    assert titles[0].text() == person.session.project.title
+    assert preview.status.text().split() == [str(len(titles)), "slides"]
+    assert preview.findChildren(QLabel, "preview-page") == []
+    assert not preview.findChild(QPushButton, "preview-larger").isVisible()
+    person.open_document("bill")
+    assert wait_while(lambda: preview.busy)
+    assert preview.findChildren(QLabel, "preview-page")
+    assert preview.findChild(QPushButton, "preview-larger").isVisible()
 
 
 def test_f1_opens_the_page_on_documents(person: Person) -> None:

@@ -27,6 +27,10 @@ def cost_breakdown(source: DocumentSource) -> list[tuple[str, Decimal]]:
 
 def cost_breakdown_title(source: DocumentSource) -> Text:
     """Return what the shares are of."""
+    if not source.offer.per_year_net:
+        if source.offer.discounts:
+            return Text("Net total by section, after the discount")
+        return Text("Net total by offer section")
     text = Text("Net total over {years:year|years} by offer section")
     if source.offer.discounts:
         text = Text("Net total over {years:year|years} by section, after the discount")

@@ -55,9 +55,7 @@ class Topic:
     notes: tuple[str, ...] = ()
     """The paragraphs of the speaker notes."""
     if_crowded: tuple[Topic, ...] = ()
-    """The topics that replace this one if it needs several slides, and they fill no more of them."""
-    if_sparse: tuple[Part, ...] = ()
-    """What comes first if the slide would otherwise be half empty."""
+    """The topics that replace this one if it needs several slides, and they continue on fewer."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -19,7 +19,6 @@ BODY_HEIGHT = 392.0
 _COLUMN_GAP = 36.0
 _HEADING_GAP = 4.0
 _BALANCING_STEP = 16
-_SPARSE_HEIGHT = 0.6 * BODY_HEIGHT
 
 
 @dataclass(frozen=True, slots=True)
@@ -29,10 +28,7 @@ class Page:
     title: str
     boxes: tuple[Box, ...]
     notes: tuple[str, ...]
-
-    @property
-    def filled_height(self) -> float:
-        return max(box.top + box.height for box in self.boxes) - BODY_TOP
+    is_continued: bool
 
 
 class _Band(NamedTuple):
@@ -54,6 +50,11 @@ def deck_pages(deck: Deck, language: Language) -> list[Page]:
     return [page for topic in deck.topics for page in _topic_pages(topic, deck.continued, language)]
 
 
+def slide_titles(deck: Deck, language: Language) -> tuple[str, ...]:
+    """Return the titles of all slides, starting with the title slide."""
+    return (deck.title, *(page.title for page in deck_pages(deck, language)))
+
+
 def _topic_pages(topic: Topic, continued: str, language: Language) -> Iterator[Page]:
     candidates = [(spacing, list(_bands(topic.parts, spacing, language))) for spacing in SPACINGS]
     if any(band.boxes[0].can_grow for band in candidates[0][1]):
@@ -63,18 +64,12 @@ def _topic_pages(topic: Topic, continued: str, language: Language) -> Iterator[P
     slides = _balance(bands, spacing)
     if len(slides) > 1 and topic.if_crowded:
         pages = [page for part in topic.if_crowded for page in _topic_pages(part, continued, language)]
-        is_as_good = len(pages) == len(slides) and min(page.filled_height for page in pages) >= _SPARSE_HEIGHT
-        if is_as_good or len(pages) < len(slides):
+        if sum(page.is_continued for page in pages) < len(slides) - 1:
             yield from pages
             return
-    if topic.if_sparse and len(slides) == 1 and _height(slides[0], spacing) < _SPARSE_HEIGHT:
-        plain = replace(topic, if_sparse=())
-        fuller = replace(plain, parts=(*topic.if_sparse, *topic.parts), if_crowded=(plain,))
-        yield from _topic_pages(fuller, continued, language)
-        return
     for number, slide in enumerate(slides):
         title = continued.replace("{title}", topic.title) if number else topic.title
-        yield Page(title, tuple(_place(slide, spacing)), () if number else topic.notes)
+        yield Page(title, tuple(_place(slide, spacing)), () if number else topic.notes, is_continued=number > 0)
 
 
 def _bands(parts: Sequence[Part], spacing: Spacing, language: Language) -> Iterator[_Band]:

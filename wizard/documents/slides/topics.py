@@ -64,6 +64,7 @@ from wizard.documents.slides import headlines
 from wizard.documents.slides.chart_data import case_chart, price_chart, storage_charts, utilisation_chart
 from wizard.documents.slides.deck import Deck, Halves, Part, Topic
 from wizard.model.inputs.site_settings import with_site_settings_in_groups
+from wizard.model.labels.names import lost_time
 from wizard.model.results.capacity_summary import backup_row, capacity_rows
 from wizard.model.results.design import Design
 from wizard.model.results.estate import sum_estate
@@ -71,16 +72,18 @@ from wizard.model.results.pools import UNSPECIFIED_STORAGE_NOTICE
 from wizard.model.results.sizing_basis import BASIS_TITLE, sizing_basis
 from wizard.model.sales.example_prices import describe_example_prices
 from wizard.model.sales.offer import Offer
+from wizard.model.values.durations import approximate_duration
 from wizard.model.values.faults import InputFault
 from wizard.model.values.text import Language, Text
 
 _MAX_FOOTER_NAME_LENGTH = 50
 _MAX_SITES_IN_TITLE = 45
-_MIN_WARNINGS_ALONE = 4
-_PRICE_SHARE = 0.5
+_NARROW_PRICE_SHARE = 0.46
+_BASIS_WEIGHTS = (1, 2)
+"""The labels of the sizing basis are long and its values short, so that each row needs one line."""
 _ALWAYS_COMPARED = ("topology", "nodes")
 _SHOWN_ELSEWHERE = ("workload.groups", "workload.size_by", "workload.vcpus_per_core", "availability.site_rpo_minutes")
-"""The facts of the sizing basis that the key figures, the capacity and the failures have."""
+"""The facts of the sizing basis that the key figures, the capacity and the rows on a site's loss have."""
 
 
 def offer_deck(offer: Offer, language: Language, measure: TextMeasurer) -> Deck:
@@ -170,13 +173,33 @@ def _requirements(source: DocumentSource) -> Iterator[Topic]:
     if vms:
         basis = sizing_basis(offer.project, offer.assessment, offer.design)
         shown = (fact for fact in basis if fact.path not in _SHOWN_ELSEWHERE)
-        rows += (Row((render(fact.label), render(_capitalised(fact.text)))) for fact in shown)
+        for fact in shown:
+            rows.append(Row((render(fact.label), render(_capitalised(fact.text)))))
+            if fact.path == "availability.rpo_minutes":
+                rows += _site_loss_rows(source)
     else:
         rows += (Row((fact.label, fact.value)) for fact in availability_facts(source))
-    parts.append(labelled_table(rows, render(BASIS_TITLE)))
-    parts += (replace(note, style="small") for note in _paragraph(source, describe_other_vms(offer)))
+    table = labelled_table(rows, render(BASIS_TITLE))
+    columns = (replace(column, weight=weight) for column, weight in zip(table.columns, _BASIS_WEIGHTS, strict=True))
+    parts.append(replace(table, columns=tuple(columns)))
+    footnotes = [replace(note, style="small") for note in _paragraph(source, describe_other_vms(offer))]
     notes = tuple(map(render, describe_basis(source)))
-    yield Topic(render(headlines.requirements_headline(offer, source.facts, disks)), tuple(parts), notes)
+    title = render(headlines.requirements_headline(offer, source.facts, disks))
+    without_footnote = Topic(title, tuple(parts), (*_texts_of(footnotes), *notes))
+    yield Topic(title, (*parts, *footnotes), notes, if_crowded=(without_footnote,))
+
+
+def _site_loss_rows(source: DocumentSource) -> Iterator[Row]:
+    """Yield the data loss and the recovery time of each failover between sites."""
+    for failover in source.facts.failovers:
+        label = Text("If a site fails")
+        if not failover.is_automatic and headlines.protects_main_site_only(source.facts):
+            label = Text("If the main site fails")
+        text = Text("No data loss; recovery time: {time}")
+        if failover.rpo_minutes:
+            text = Text("Data loss: up to {loss}; recovery time: {time}", loss=lost_time(failover.rpo_minutes))
+        text = failover.at_rooms(text.filled(time=approximate_duration(failover.rto_minutes)))
+        yield Row((source.formatter.render(label), source.formatter.render(text)))
 
 
 def _capitalised(text: Text) -> Text:
@@ -218,6 +241,8 @@ def _capacity(source: DocumentSource) -> Iterator[Topic]:
     if not source.offer.design.has_nodes:
         return
     clusters = cluster_types(source, with_standby=True)
+    if len(clusters) == 1 and source.facts.standby_servers:  # The standby site has the same servers.
+        clusters = [(source.formatter.render(Text("At each site")), cluster) for _, cluster in clusters]
     topics = [_cluster_capacity(source, sites, cluster) for sites, cluster in clusters[:MAX_SITE_TYPES]]
     if len(clusters) > MAX_SITE_TYPES:
         text = Text("The workbook has {n:more cluster type|more cluster types}.", n=len(clusters) - MAX_SITE_TYPES)
@@ -245,7 +270,7 @@ def _cluster_capacity(source: DocumentSource, sites: str, cluster: Design) -> To
         parts = [utilisation_chart(source, loaded), *explanation]
     parts += pools
     loads = [Fraction(row.load or 0) for row in loaded if row is not backup]
-    headline = headlines.capacity_headline(offer, cluster, loads)
+    headline = headlines.capacity_headline(offer, source.facts, cluster, loads)
     title = source.formatter.render(at_sites(truncate_line(sites, _MAX_SITES_IN_TITLE), headline))
     return Topic(title, tuple(parts), _texts_of(capacity_notes(source, rows)))
 
@@ -257,7 +282,7 @@ def _failures(source: DocumentSource, facts: Sequence[KeyFact]) -> Iterator[Topi
     if parts:
         rows = (_fact_row(source, fact) for fact in facts if fact.subject in ("node", "site"))
         notes = tuple(": ".join(map(str, row.cells)) for row in rows)
-        yield Topic(source.formatter.render(headlines.failures_headline(facts)), parts, notes)
+        yield Topic(source.formatter.render(headlines.failures_headline(source.facts, facts)), parts, notes)
 
 
 def _options(source: DocumentSource) -> Iterator[Topic]:
@@ -307,17 +332,29 @@ def _business_case(source: DocumentSource) -> Iterator[Topic]:
 
 
 def _closing(source: DocumentSource) -> Iterator[Topic]:
-    """Yield the warnings, the price and the next step. A few warnings share a slide with what the customer provides."""
+    """Yield the warnings, the price and the next step. What the customer provides shares a slide if it fits there."""
     provided = tuple(prerequisite_blocks(source))
     blocks = list(before_order_section(source))
     if blocks and isinstance(blocks[0], Heading):
-        parts: tuple[Part, ...] = tuple(NoteBlock("warning", "", text) for text in _texts_of(blocks))
-        if len(parts) < _MIN_WARNINGS_ALONE:
-            parts += provided
-            provided = ()
-        yield Topic(blocks[0].text, parts)
+        title = blocks[0].text
+        paragraphs = [block for block in blocks if isinstance(block, Paragraph)]
+        boxes = tuple(map(_warning_box, paragraphs))
+        rows = (Row((paragraph.text,), "group" if paragraph.is_lead_in else "body") for paragraph in paragraphs)
+        listed = Table((Column(""),), tuple(rows))
+        warnings = Topic(title, boxes, if_crowded=(Topic(title, (listed,)),))
+        yield Topic(title, (*boxes, *provided), if_crowded=(warnings, *_provided_topics(provided)))
+        provided = ()
     yield from _price(source)
     yield from _next_step(source, provided)
+
+
+def _warning_box(paragraph: Paragraph) -> Part:
+    return replace(paragraph, style="strong") if paragraph.is_lead_in else NoteBlock("warning", "", paragraph.text)
+
+
+def _provided_topics(provided: Sequence[Block]) -> Iterator[Topic]:
+    if provided and isinstance(provided[0], Heading):
+        yield Topic(provided[0].text, tuple(provided[1:]))
 
 
 def _price(source: DocumentSource) -> Iterator[Topic]:
@@ -327,8 +364,7 @@ def _price(source: DocumentSource) -> Iterator[Topic]:
     render = source.formatter.render
     box = price_box(source, with_parts=True)
     amounts = box.parts if box.parts and offer.caveat is None else (box.total, *box.parts[1:])
-    panels = scope_lists(source).panels
-    lists = tuple(map(_list_table, panels))
+    lists = tuple(map(_list_table, scope_lists(source).panels))
     chart = price_chart(source)
     _, status = describe_status(source)
     taxes = " · ".join(f"{fact.label}: {fact.value}" for fact in box.taxes)
@@ -344,18 +380,19 @@ def _price(source: DocumentSource) -> Iterator[Topic]:
     caveats = [NoteBlock("warning", "", text) for text in _texts_of(caveat_blocks(source))]
     footnote = Paragraph(" ".join(filter(None, small_print)), "small")
     title = render(headlines.price_headline(offer, box.total.value))
-    notes = (
-        *(item for panel in panels[:-1] for item in (f"{panel.title}:", *panel.items)),
-        *further_price_notes(source),
-    )
-
-    def topic(left: tuple[Part, ...], right: tuple[Part, ...]) -> Topic:
-        return Topic(title, (*caveats, Halves((KeyFigures(amounts), *left), right, _PRICE_SHARE), footnote), notes)
-
-    if chart is None:
-        yield topic(lists[:-1], lists[-1:])
-    else:
-        yield replace(topic((chart,), lists), if_crowded=(topic((chart,), lists[-1:]),))
+    notes = tuple(further_price_notes(source))
+    figures = KeyFigures(amounts)
+    # The chart yields first. The list of what the customer gets is the longest, so at last it gets a whole column.
+    layouts: list[tuple[Part, ...]] = [
+        (figures, Halves(lists[:1], lists[1:])) if len(lists) > 1 else (figures, *lists),
+        (Halves((figures, *lists[1:]), lists[:1], _NARROW_PRICE_SHARE),),
+    ]
+    if chart is not None:
+        layouts.insert(0, (Halves((figures, chart), lists),))
+    tighter: tuple[Topic, ...] = ()
+    for layout in reversed(layouts):
+        tighter = (Topic(title, (*caveats, *layout, footnote), notes, if_crowded=tighter),)
+    yield from tighter
 
 
 def _list_table(panel: Panel) -> Table:
@@ -368,10 +405,9 @@ def _next_step(source: DocumentSource, provided: Sequence[Block]) -> Iterator[To
     request = _request_parts(source, list(order_blocks(source, choices, has_terms=False))[1:])
     title = source.formatter.render(headlines.next_step_headline(source.offer))
     closing = (*additions, *request)
-    included = tuple(map(_list_table, scope_lists(source).panels[:-1])) if price_chart(source) else ()
-    topics = [Topic(title, closing, if_sparse=included)] if closing else []
-    if provided and isinstance(provided[0], Heading):
-        topics.insert(0, Topic(provided[0].text, tuple(provided[1:])))
+    topics = list(_provided_topics(provided))
+    if closing:
+        topics.append(Topic(title, closing))
     if len(topics) > 1:
         yield Topic(title, (*provided, *closing), if_crowded=tuple(topics))
     else:

@@ -1,4 +1,4 @@
-"""The preview of the customer's PDF."""
+"""The preview of the customer's PDF, or the titles of the slides."""
 
 from __future__ import annotations
 
@@ -99,9 +99,14 @@ class DocumentPreview(PdfPreview):
             complete = build_ordered_offer(services, project, today, pdf_order, "customer", renew=is_renewal)
             return services.write_pdf(complete, language, with_sent_files(order, offer, project, saved_at))
 
+        def list_slides() -> tuple[str, ...]:
+            return services.list_slides(
+                build_ordered_offer(services, project, today, order, "customer"), language, order
+            )
+
         if (key := (offer, language.code, order, bid, bid and project)) != self._key:
             self._key = key
-            self.show_document(generate_pdf)
+            self.show_document(list_slides if order.edition == "slides" else generate_pdf)
 
     def _clear_outdated(self) -> None:
         """Remove the pages instead of dimming them: their small print would be unreadable."""

@@ -7,7 +7,7 @@ from typing import Final
 
 from PySide6.QtCore import QSize, Qt, QTimer
 from PySide6.QtGui import QImage, QPixmap
-from PySide6.QtWidgets import QFrame, QHBoxLayout, QLabel, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QFormLayout, QFrame, QHBoxLayout, QLabel, QVBoxLayout, QWidget
 
 from wizard.ui.runtime.pdfium import render_page_images
 from wizard.ui.runtime.scheduler import StepScheduler, WorkSteps
@@ -19,7 +19,8 @@ from wizard.ui.text.i18n import tr
 from wizard.ui.widgets.base import clear_layout, create_button, create_label, not_none, suspend_layout_and_painting
 from wizard.ui.widgets.scroll import ScrollArea
 
-PdfGenerator = Callable[[], bytes]
+PreviewGenerator = Callable[[], bytes | tuple[str, ...]]
+"""Returns a PDF, or the titles of slides."""
 _DEFAULT_PAGE_WIDTH: Final = 340
 _FRAME_WIDTH: Final = 36
 """What the margins and the scroll bar add to the width of a page [px]."""
@@ -36,14 +37,14 @@ _PAGES_PER_STEP: Final = 10
 
 
 class PdfPreview(QWidget):
-    """A scrolling column of rendered PDF pages."""
+    """A scrolling column of rendered PDF pages, or a list of the titles of slides."""
 
     def __init__(self, session: Session, width: int = _DEFAULT_PAGE_WIDTH) -> None:
         super().__init__()
         self._width = width
         self.setFixedWidth(width + _FRAME_WIDTH)
         self.setObjectName("preview")
-        self._generate_pdf: PdfGenerator | None = None
+        self._generate: PreviewGenerator | None = None
         self._pdf_bytes: bytes | None = None
         self.zoom = 1.0
         self._scroll_position = 0
@@ -56,6 +57,7 @@ class PdfPreview(QWidget):
         self._timer.timeout.connect(self._start_rendering)
         column = QVBoxLayout(self)
         column.setContentsMargins(8, 8, 8, 0)
+        self._zoom_buttons: list[QWidget] = []
         self.header = self._build_header()
         column.addLayout(self.header)
         self.scroll_area = ScrollArea()
@@ -97,6 +99,7 @@ class PdfPreview(QWidget):
             zoom_button.setProperty("factor", factor)
             zoom_button.clicked.connect(self._on_zoom)
             row.addWidget(zoom_button)
+            self._zoom_buttons.append(zoom_button)
         return row
 
     @property
@@ -104,21 +107,21 @@ class PdfPreview(QWidget):
         """Whether an update of the pages is pending."""
         return self._timer.isActive() or self._worker.busy or self._scheduler.busy
 
-    def show_document(self, generate_pdf: PdfGenerator | None) -> None:
-        """Preview the PDF returned by ``generate_pdf`` after a debounce delay; None clears the preview.
+    def show_document(self, generate: PreviewGenerator | None) -> None:
+        """Preview what ``generate`` returns after a debounce delay; None clears the preview.
 
         The old pages are removed immediately, because they are out of date and may belong to another customer.
         """
-        self.clear_pages(tr("The pages appear here.") if generate_pdf is None else tr("Rendering pages …"))
-        self._generate_pdf = generate_pdf
-        if generate_pdf is None:
+        self.clear_pages(tr("The pages appear here.") if generate is None else tr("Rendering pages …"))
+        self._generate = generate
+        if generate is None:
             self._scroll_position = 0
         else:
             self._timer.start()
 
     def clear_pages(self, status: str) -> None:
         """Remove the pages and stop rendering; the next document appears at the same scroll position."""
-        self._generate_pdf = self._pdf_bytes = None
+        self._generate = self._pdf_bytes = None
         self._timer.stop()
         self._worker.cancel()
         self._scheduler.stop()
@@ -128,15 +131,15 @@ class PdfPreview(QWidget):
         self.status.setText(status)
 
     def _start_rendering(self, *, reuse_pdf: bool = False) -> None:
-        generate_pdf = self._generate_pdf
+        generate = self._generate
         cached_pdf = self._pdf_bytes if reuse_pdf else None
-        if generate_pdf is None:
+        if generate is None:
             return
         width = self._width * self.zoom * self.devicePixelRatioF()
 
-        def render_pages() -> tuple[bytes, list[QImage]]:
-            pdf = cached_pdf if cached_pdf is not None else generate_pdf()
-            return pdf, render_page_images(pdf, width)
+        def render_pages() -> tuple[bytes | tuple[str, ...], list[QImage]]:
+            content = cached_pdf if cached_pdf is not None else generate()
+            return content, render_page_images(content, width) if isinstance(content, bytes) else []
 
         self._worker.submit(render_pages)
 
@@ -146,9 +149,31 @@ class PdfPreview(QWidget):
             self._session.bug_found.emit(answer.bug_trace)
         elif answer.fault is not None:
             self.status.setText(" ".join(error_lines(answer.fault, i18n.current_language())))
-        elif self._generate_pdf is not None:
-            self._pdf_bytes, images = answer.value
-            self._scheduler.run(self._add_pages_in_steps(images))
+        elif self._generate is not None:
+            content, images = answer.value
+            is_pdf = isinstance(content, bytes)
+            for button in self._zoom_buttons:
+                button.setVisible(is_pdf)
+            self.scroll_area.setAccessibleName(tr("PDF pages") if is_pdf else tr("Slides"))
+            if is_pdf:
+                self._pdf_bytes = content
+                self._scheduler.run(self._add_pages_in_steps(images))
+            else:
+                self._list_titles(content)
+
+    def _list_titles(self, titles: tuple[str, ...]) -> None:
+        clear_layout(self._pages)
+        titles_list = QWidget()
+        rows = QFormLayout(titles_list)
+        rows.setVerticalSpacing(12)
+        rows.setLabelAlignment(Qt.AlignmentFlag.AlignRight)
+        for number, title in enumerate(titles, start=1):
+            label = create_label(title, wrap=True)
+            label.setObjectName("slide-title")
+            rows.addRow(create_label(f"{number}."), label)
+        self._pages.addWidget(titles_list)
+        self._pages.addStretch(1)
+        self.status.setText(tr("{n:slide|slides}", n=len(titles)))
 
     def _add_pages_in_steps(self, images: list[QImage]) -> WorkSteps:
         """Replace the displayed pages, a few per event-loop step."""
