@@ -186,6 +186,16 @@ def test_every_format_shows_the_same_rows():
     assert total == float(offer.total_net - offer.revision_changes.sent_net)
 
 
+def test_many_changes_leave_the_price_on_page_one():
+    deal = deal_of(12).propose_services().send().answer({"workload.groups.0.count": 60, "backup.tape": True})
+    deal.apply(price_row_click(deal.pricer, "rooms", ENGLISH).project)
+    deal.terms(delivery="6 weeks", payment="30 days", warranty="5 years", discount_percent=3)
+    first_page, second_page, *_ = pdf_pages(pdf(changes_of(deal), ENGLISH, edition="offer"))
+    assert "One-off, net" in first_page
+    assert "What you get" in second_page
+    assert "next page" not in second_page
+
+
 def test_the_chapter_is_left_out_if_page_one_has_all_rows():
     def has_chapter(deal):
         blocks = offer_document(changes_of(deal), ENGLISH).blocks
