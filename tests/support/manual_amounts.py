@@ -105,7 +105,6 @@ def budget():
     amounts.append(fitted.apply(price_subscription("pve", "premium", fitted.pricer).project).total)
     amounts.append(fitted.fit().total)
     *_, too_low = answer_budget(_deal().answer({"budget.net": 200_000}).pricer)
-    amounts.append(too_low.totals.cheapest_net - 200_000)
     return [*amounts, *(card.change.total_net for card in too_low.cards)]
 
 

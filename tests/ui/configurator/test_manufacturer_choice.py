@@ -50,8 +50,10 @@ def test_the_list_prices_each_manufacturer_and_new_projects_take_the_remembered_
     assert session.project.preferences.vendor is None
     pick(person, choice, "Dell")
     assert shown == f"+{round(session.offer_total() - before):,}"
+    place = choice.list.mapTo(person.window, choice.list.rect().topLeft())
     person.click(choice.remember_button)
-    assert not choice.remember_button.isVisible()
+    assert (choice.remember_button.text(), choice.remember_button.isEnabled()) == ("✓ Saved", False)
+    assert choice.list.mapTo(person.window, choice.list.rect().topLeft()) == place
     files = person.window.files
     files.save()
     files.create_project()

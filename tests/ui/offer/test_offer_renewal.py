@@ -45,7 +45,7 @@ def test_expired_revision_is_exported_as_sent_and_renewed_as_the_next(open_windo
     person.wait()
     (exported,) = tmp_path.glob("*.json")
     assert json.loads(exported.read_bytes())["date"] == str(DAY)
-    assert "Validity · renewed" in person.words()
+    assert "Valid until: " in person.words()
 
     button = person.found(QPushButton, "main-action")
     assert button.text() == "Renew as revision B"

@@ -351,7 +351,8 @@ def test_a_complete_offer_shows_few_fields_and_names_what_is_folded(person: Pers
     person.session.open(change_terms(person.session.project, valid_days=10), None)
     card = open_documents(person).card
     shown = {field.path for field in card.findChildren(FormField) if field.isVisible()}
-    assert shown == {"offer.mode", "customer.name", "customer.contact", "customer.address", "customer.country"}
+    customer = {"customer.name", "customer.contact", "customer.address", "customer.country"}
+    assert shown == {"offer.mode", "offer.warranty", *customer}
     assert "valid 10 days" in person.words()
 
 

@@ -70,10 +70,10 @@ def test_a_way_to_the_budget_is_applied_at_its_total(open_window):
     fields = {"budget": {"net": "30000"}, "availability": {"rpo_minutes": 0}}
     person, page = open_project(open_window, StepId.BUDGET, **fields)
     wait_for(person, page.answer.pricer)
-    cheapest, way, *_ = (card.change for card in page.answer.pricer.prices.cards)
-    gap = f"{cheapest.total_net - 30_000:,.0f} EUR"
-    assert page.answer.verdict.text() == f"Your requirements exceed the budget by at least {gap}"
-    assert person.step(StepId.BUDGET).note == f"{gap} too low"
+    offered, _, way, *_ = (card.change for card in page.answer.pricer.prices.cards)
+    gap = f"{offered.total_net - 30_000:,.0f} EUR"
+    assert page.answer.verdict.text() == f"The offer costs {gap} more than the budget"
+    assert person.step(StepId.BUDGET).note == f"{gap} over budget"
     person.found(QAbstractButton, f"way-{way.key}").click()  # without waiting, so that no result has arrived yet
     dimmer = page.answer.findChild(Dimmer)
     dimmer.show()  # as after a slow sizing
