@@ -79,9 +79,11 @@ def test_the_bill_prints_the_capacity_of_the_sizing_table_and_the_amounts_of_the
     rows = [row for row in rows if row.role == "body"]
     assert sum(row.cells[2] or 0 for row in rows) == total.cells[2] == offer.once_net
     assert sum(row.cells[3] or 0 for row in rows) == (total.cells[3] or 0) == offer.per_year_net
-    crowded = offer_document(offer, ENGLISH, edition="bill", fits=lambda blocks: "Other items" in str(blocks))
-    overview = next(block for block in crowded.blocks if isinstance(block, Table))
-    sums = {abs(cell) for row in (*tables_of(offer)[0].rows, *overview.rows) for cell in row.cells[2:] if cell}
+    sums = set()
+    for fits in (None, lambda blocks: "Other items" in str(blocks), lambda blocks: False):
+        blocks = offer_document(offer, ENGLISH, edition="bill", fits=fits).blocks
+        overview = next(block for block in blocks if isinstance(block, Table))
+        sums |= {abs(cell) for row in overview.rows for cell in row.cells[2:] if cell}
     taxes = {offer.vat.gross, *(line.vat for line in offer.vat_lines)}
     prices = first.partition("What you get")[2].partition("inding")[0]
     assert set(AMOUNT.findall(prices)) <= set(map(ENGLISH.money, {*sums, *taxes, offer.total_net}))

@@ -21,7 +21,7 @@ def server_cells(
     offer: Offer, server: ServerType, lines: Sequence[OfferLine], parts: Mapping[str, Part]
 ) -> Iterator[tuple[str, Cell]]:
     """Yield the number and model, the cores, memory and drives of each, and its other parts as details."""
-    yield "value", Cell(_with_manufacturer(server, [parts.get(line.part) for line in lines]))
+    yield from _model_cells(server, [parts.get(line.part) for line in lines])
     built_in = [line for line in lines if line.part in parts and line.per_server is not None]
     counts = [(parts[line.part], int(line.per_server or 0)) for line in built_in]
     is_listed_by_part = server.is_existing or any(isinstance(part, Cpu) for part, _ in counts)
@@ -40,12 +40,17 @@ def server_cells(
             yield line.part, _part_cell(line, part)
 
 
-def _with_manufacturer(server: ServerType, parts: Sequence[Part | None]) -> Text:
+def _model_cells(server: ServerType, parts: Sequence[Part | None]) -> Iterator[tuple[str, Cell]]:
+    """Yield the number and the model with its manufacturer. The long name of a class of servers is a detail."""
     chassis = next((part for part in parts if isinstance(part, Platform)), None)
-    if chassis is None or chassis.generic or server.is_existing or chassis.vendor in str(server.name):
-        return server.label
-    name = join_texts((Text("{text}", text=chassis.vendor), server.name), " ")
-    return Text("{n} × {part}", n=server.count, part=name)
+    if chassis is None or server.is_existing or (chassis.vendor in str(server.name) and not chassis.generic):
+        yield "value", Cell(server.label)
+    elif chassis.generic:
+        yield "value", Cell(Text("{n:server|servers}", n=server.count))
+        yield "model", Cell(server.name, "detail")
+    else:
+        name = join_texts((Text("{text}", text=chassis.vendor), server.name), " ")
+        yield "value", Cell(Text("{n} × {part}", n=server.count, part=name))
 
 
 def _part_cell(line: OfferLine, part: Part) -> Cell:
