@@ -54,6 +54,15 @@ def test_each_further_cluster_takes_half_a_day_and_identical_branches_count_once
     assert "we test one as a sample" in str(scope_of(deal, "Acceptance tests").we_do.standard)
 
 
+def test_branches_with_their_own_names_are_identical_if_their_servers_are():
+    office, tills, store = vm_groups((12, 2, 8, 100), (2, 2, 4, 50), (6, 4, 32, 900))
+    sites = [{"name": "Works"}, *({"name": name, "role": "branch"} for name in ("North", "South", "Depot"))]
+    groups = [office, tills | {"site": "North"}, tills | {"site": "South"}, store | {"site": "Depot"}]
+    deal = deal_of(12, sites=sites, workload__groups=groups).propose_services()
+    assert days_of(deal)["acceptance"] == 2
+    assert "we test one as a sample" in str(scope_of(deal, "Acceptance tests").we_do.standard)
+
+
 def test_containers_have_their_own_hours_and_words():
     vms, containers = vm_groups((8, 2, 8, 100), (20, 1, 2, 20))
     deal = deal_of(workload__groups=[vms, containers | {"kind": "container"}]).propose_services()

@@ -9,7 +9,13 @@ from functools import cached_property
 from typing import Final
 
 from wizard.flow.offer.position_edits import standard_service_named
-from wizard.flow.offer.services import count_guests, count_installed_equipment, migrated_groups, service_key
+from wizard.flow.offer.services import (
+    count_guests,
+    count_installed_equipment,
+    has_identical_branches,
+    migrated_groups,
+    service_key,
+)
 from wizard.model.inputs.offer_terms import ROUNDING_ID, SCOPE_PARTS, OwnPosition, ScopePart
 from wizard.model.inputs.seller_text import SellerText
 from wizard.model.labels.names import SALES_UNIT_LABELS, join_texts
@@ -119,7 +125,7 @@ class SoldService:
                 return self._installation_text(part)
             case "migration", _:
                 return _migration_text(self._migrated_guests(), part)
-            case "acceptance", "we_do" if any(site.cluster.count > 1 for site in self.facts.sites):
+            case "acceptance", "we_do" if has_identical_branches(self.offer):
                 return Text(
                     "We run each test once and record the results. Of identical branches, we test one as a sample. "
                     "Throughput is measured, but not guaranteed."

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections import Counter
-from collections.abc import Callable, Iterable, Iterator, Sequence
+from collections.abc import Callable, Hashable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from decimal import Decimal
 from fractions import Fraction
@@ -22,6 +22,7 @@ from wizard.model.inputs.site_settings import branch_count, with_site_settings_i
 from wizard.model.inputs.workload import GuestGroup
 from wizard.model.parts.catalogue import TapeDrive
 from wizard.model.parts.configuration import BackupConfiguration, ClusterConfiguration, Configuration, storage_family
+from wizard.model.parts.node_group import NodeGroup
 from wizard.model.results.site_facts import Guests
 from wizard.model.sales.offer import Offer, OfferLine
 from wizard.model.values.money import ZERO, to_cents
@@ -64,9 +65,8 @@ def estimate_service_days(project: Project, hardware: Configuration, rules: Rule
         return {"installation": _round_to_half(installation)}
 
     moved = _groups_to_migrate(project, clusters)
-    # Identical branches are one entry, as only one of them is tested.
-    tested_clusters = sum(1 for cluster, running in clusters if any(_cluster_days(cluster, running, rules)))
-    further_tests = max(tested_clusters - 1, 0) * rules("services.acceptance_cluster_days")
+    worked_on = (cluster for cluster, running in clusters if any(_cluster_days(cluster, running, rules)))
+    further_tests = max(len(_count_alike(project, worked_on)) - 1, 0) * rules("services.acceptance_cluster_days")
     days = {
         "installation": _round_to_half(installation),
         "migration": _round_to_half(_migration_days(moved, rules)),
@@ -78,6 +78,27 @@ def estimate_service_days(project: Project, hardware: Configuration, rules: Rule
     management = (design + Fraction(sum(days.values()))) * rules("services.management_share")
     days = {"design": _round_to_half(design + management), **days}
     return {key: number for key, number in days.items() if number}
+
+
+def _count_alike(project: Project, clusters: Iterable[ClusterConfiguration]) -> Counter[Hashable]:
+    """Count the clusters of each kind. Only branches are alike, if they have the same servers."""
+    branches = {site.name for site in project.sites if site.role == "branch"}
+    counts = Counter[Hashable]()
+    for cluster in clusters:
+        kind: Hashable = cluster.key
+        if cluster.site in branches:
+            kind = cluster.topology, tuple(_parts_of(group) for group in cluster.groups)
+        counts[kind] += branch_count(project, cluster.site)
+    return counts
+
+
+def _parts_of(group: NodeGroup) -> Hashable:
+    return group.count, tuple((component.part.id, component.count) for component in group.components())
+
+
+def has_identical_branches(offer: Offer) -> bool:
+    """Return whether the acceptance tests take one branch as a sample for others."""
+    return any(count > 1 for count in _count_alike(offer.project, offer.design.configuration.clusters).values())
 
 
 def _has_only_parts(
