@@ -271,7 +271,10 @@ def _cluster_capacity(source: DocumentSource, sites: str, cluster: Design) -> To
     parts += pools
     loads = [Fraction(row.load or 0) for row in loaded if row is not backup]
     headline = headlines.capacity_headline(offer, source.facts, cluster, loads)
-    title = source.formatter.render(at_sites(truncate_line(sites, _MAX_SITES_IN_TITLE), headline))
+    if len(sites) > _MAX_SITES_IN_TITLE:  # Cutting the names would hide that the figures are those of each site.
+        parts.insert(0, Paragraph(truncate_line(sites, MAX_SENTENCE_LENGTH), "note"))
+        sites = source.formatter.render(Text("Per site"))
+    title = source.formatter.render(at_sites(sites, headline))
     return Topic(title, tuple(parts), _texts_of(capacity_notes(source, rows)))
 
 
