@@ -146,9 +146,9 @@ def _check_enterprise_repository(
         yield context.finding(Level.ADVICE, "fleet.enterprise_share", text)
         return
     text = Text(
-        "Basic or higher on {held} of {nodes:node|nodes} ({share:percent}): the Datacenter Manager enterprise "
-        "repository requires {least:percent}; Community does not count.",
-        **values,
+        "Datacenter Manager gets no tested updates or support. These require a Basic or higher subscription on "
+        "{least:percent} of the servers.",
+        least=min_share,
     )
     yield context.finding(Level.WARNING, "fleet.enterprise_share", text)
 
