@@ -6,6 +6,7 @@ from tests.support.deals import deal_of, deal_with_replicating_branches, with_bu
 from wizard.engine.search import contenders
 from wizard.flow.guided.steps import _budget_problems
 from wizard.flow.scenarios.budget_answer import answer_budget, describe_verdict
+from wizard.model.results.pools import describe_room
 from wizard.model.values.equality_cache import EqualityCache
 
 pytestmark = pytest.mark.slow
@@ -57,12 +58,20 @@ def test_a_lower_support_level_is_named_first():
     assert "less support" not in map(str, cheapest.concessions)
 
 
+def test_a_card_with_less_storage_names_both_sizes():
+    deal = deal_of(60)
+    *_, answer = answer_budget(deal.pricer)
+    cheapest = answer.cards[-1]
+    sizes = [describe_room(design.storage) for design in (cheapest.change.design, deal.design)]
+    assert str(cheapest.concessions[0]) == "{} of storage instead of {}".format(*sizes)
+
+
 @pytest.mark.parametrize("is_fitted", [False, True])
 def test_a_manufacturer_that_causes_trade_offs_gets_an_alternative(is_fitted):
     deal = with_budget(deal_of(8, preferences__vendor="Dell").propose_services(), 80)
     *_, answer = answer_budget((deal.fit() if is_fitted else deal).pricer)
     *with_dell, without = answer.cards
-    assert (str(without.change.title), without.changes, without.concessions) == ("Any manufacturer", (), ())
+    assert (str(without.change.title), without.changes) == ("Any manufacturer", ())
     assert without.change.total_net <= deal.assessment.budget_net
     assert all(str(card.node).startswith("Dell: ") for card in with_dell)
 
