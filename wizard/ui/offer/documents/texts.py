@@ -88,7 +88,7 @@ class TextsRow(SubjectRow):
         if self._was_outdated:
             self.show_summary(tr("Check your introduction"))
         elif offer is None or self.fold.is_open:
-            self.show_summary("")
+            self.summary.clear()  # It stays visible, as it keeps the link at the right edge.
         else:
             self.show_summary(offer.introduction or offer.revision_reason, tr("Standard texts"))
 
