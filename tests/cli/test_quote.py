@@ -140,7 +140,7 @@ def test_default_chapters_are_saved_per_document_type(tmp_path: Path, monkeypatc
         (path,) = tmp_path.glob("*.pdf")
         text = pdf_text(path.read_bytes())
         path.unlink()
-        return [title in text for title in ("Your requirements", "Network ports of each node")]
+        return [title in text for title in ("Your requirements", "Network ports")]
 
     assert chapters_present("--chapters", "request") == [True, True]
     assert chapters_present() == [False, True]

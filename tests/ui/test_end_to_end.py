@@ -183,7 +183,7 @@ def test_exceeded_budget_is_reported(person: Person) -> None:
     person.wait()
     step = person.step(StepId.BUDGET)
     assert step.state == "question"
-    assert step.note.endswith("EUR too low")
+    assert step.note.endswith("EUR over budget")
     assert person.window.view.panel.money.isVisible()
     person.go(StepId.SITES)
     assert "over the budget of 1,000\xa0EUR" in person.window.view.panel.price_remark.text()

@@ -113,10 +113,10 @@ def test_one_click_adds_the_second_site(open_window: OpenWindow) -> None:
     person.session.open(sample.project().model_copy(update={"sites": (), "site_links": ()}), None)
     person.open_site_details()
     person.click(person.table("sites").add_button)
-    assert [site.name for site in person.session.project.sites] == ["Site 1", "Site 2"]
+    assert [site.name for site in person.session.project.sites] == ["Standort 1", "Standort 2"]
     person.press("Esc")
     person.click(person.table("sites").add_button)
-    assert [site.name for site in person.session.project.sites] == ["Site 1", "Site 2", "Site 3"]
+    assert [site.name for site in person.session.project.sites] == ["Standort 1", "Standort 2", "Standort 3"]
     person.press("Esc")
     person.session.undo()
     person.session.undo()

@@ -21,6 +21,7 @@ from wizard.flow.project.site_layout import (
     site_guest_count,
     site_ha,
     site_layouts,
+    unused_site_name,
     with_main_layout,
     with_site_ha,
     with_site_layout,
@@ -244,7 +245,9 @@ def create_sites_table(session: Session) -> RowsTable:
     def remove_rows(rows: set[int]) -> None:
         session.apply_change(remove_sites(session.project, rows), Text("Sites deleted"))
 
-    implied = (Site(name=tr("Site {n}", n=1)),)
+    def implied() -> tuple[Site]:
+        return (Site(name=unused_site_name((), naming_language(session.project))),)
+
     table = RowsTable(
         session,
         "sites",

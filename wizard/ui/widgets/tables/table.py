@@ -34,7 +34,7 @@ _SCROLLED_FIRST_COLUMN_WIDTH: Final = 190
 class RowsTable(QWidget):
     """Edits the rows at a project path. Empty until the first ``refresh``: Qt visits every row when styling.
 
-    ``create_row`` returns a new row, or None if no more are allowed. ``implied`` lists the rows that an empty table
+    ``create_row`` returns a new row, or None if no more are allowed. ``implied`` returns the rows that an empty table
     represents; they are stored when the first row is added.
     """
 
@@ -50,7 +50,7 @@ class RowsTable(QWidget):
         max_rows: int = 8,
         remove_rows: Callable[[set[int]], None] | None = None,
         allow_duplicate: bool = True,
-        implied: Sequence[BaseModel] = (),
+        implied: Callable[[], Sequence[BaseModel]] = tuple,
     ) -> None:
         super().__init__()
         self.session = session
@@ -296,7 +296,7 @@ class RowsTable(QWidget):
         """Append a given row and start editing one of its cells, if one is named."""
         # An active filter would immediately hide the empty row.
         self.filter_edit.clear()
-        rows = self.model.rows or self._implied_rows
+        rows = self.model.rows or self._implied_rows()
         self.model.replace_rows((*rows, row), Text("{table}: row added", table=self.name))
         self.refresh()
         if edited_column is None:
