@@ -187,6 +187,8 @@ def test_the_bill_does_not_call_a_second_server_behind_a_slow_link_missing():
     deal = deal_of(12, backup__offsite="one-way", backup__offsite_mbps=1)
     assert "lacks a faster link for its off-site copy" in printed(deal, "bill")
     assert failures_of(deal)["Ransomware attack"].endswith("only once its link is faster.")
+    findings = deal.answer({"backup.tape": True}).design.findings
+    assert "The off-site copy protects you only once its link is faster." in [str(found.text) for found in findings]
 
 
 def test_the_recovery_time_of_a_branch_names_the_link_that_it_assumes():

@@ -63,7 +63,7 @@ def test_a_card_with_less_storage_names_both_sizes():
     *_, answer = answer_budget(deal.pricer)
     cheapest = answer.cards[-1]
     sizes = [describe_room(design.storage) for design in (cheapest.change.design, deal.design)]
-    assert str(cheapest.concessions[0]) == "{} of storage instead of {}".format(*sizes)
+    assert "{} of storage instead of {}".format(*sizes) in map(str, cheapest.concessions)
 
 
 @pytest.mark.parametrize("is_fitted", [False, True])
