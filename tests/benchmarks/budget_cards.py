@@ -1,4 +1,7 @@
-"""Print as JSON the CPU seconds until the cards of the Budget step, once a deal's own price is shown."""
+"""Print as JSON the CPU seconds until the cards of the Budget step, once a deal's own price is shown.
+
+For a deal without a budget, print its lowest total instead.
+"""
 
 import json
 import sys
@@ -7,12 +10,16 @@ from time import process_time
 
 from tests.support.deals import Deal, deal_of
 from wizard.flow.scenarios.budget_answer import answer_budget
+from wizard.flow.scenarios.budget_range import find_range
 from wizard.persistence.projects import read_project
 
 
 def main(path):
     list(answer_budget(deal_of(3).pricer))  # Another deal pays for the imports and for sorting the catalogue.
     deal = Deal(read_project(path))
+    if deal.project.budget.net is None:
+        print(int(find_range(deal.pricer).cheapest_net))
+        return
     seconds = {}
     started = process_time()
     for answer in answer_budget(deal.pricer):

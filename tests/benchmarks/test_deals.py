@@ -10,7 +10,6 @@ from tests.benchmarks.commands import measure_command, needs_peak_memory
 from tests.benchmarks.runs import RUNS, print_runs
 from tests.benchmarks.scale import scaled
 from tests.support.deals import Deal
-from wizard.flow.scenarios.budget_range import find_range
 from wizard.persistence.projects import read_project
 
 
@@ -145,13 +144,16 @@ def test_the_cards_of_a_budget_that_is_too_low(baseline, tmp_path, has_sites):
             "availability": {"survive_site_loss": True},
             "preferences": {"vendor": "Dell"},
         }
-    unlimited = Deal(read_project(write_deal(tmp_path / "unlimited.rackwright", rows, **answers)))
-    budget = int(find_range(unlimited.pricer).cheapest_net * 97 / 100)
-    path = write_deal(tmp_path / "low.rackwright", rows, budget={"net": budget}, **answers)
+    unlimited = write_deal(tmp_path / "unlimited.rackwright", rows, **answers)
 
-    def seconds(checkout):
+    def run(checkout, path):
         with start_script(checkout, tmp_path / checkout.name, "budget_cards.py", path) as script:
             return json.load(script.stdout)
+
+    def seconds(checkout):
+        # Each version has its own minimum, which the budget must miss.
+        budget = {"net": run(checkout, unlimited) * 97 // 100}
+        return run(checkout, write_deal(tmp_path / "low.rackwright", rows, budget=budget, **answers))
 
     pairs = [(seconds(ROOT), seconds(baseline)) for _ in range(scaled(3, 1))]
     current, earlier = map(fastest, zip(*pairs, strict=True))
