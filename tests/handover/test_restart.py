@@ -6,6 +6,7 @@ from itertools import combinations
 
 import pytest
 
+from tests.support.deals import Deal
 from tests.support.documents.once import pdf
 from tests.support.documents.reading import pdf_text
 from tests.support.engine.drills import find_scenario
@@ -172,7 +173,8 @@ def two_failures(**pins):
 def test_memory_that_is_bought_for_a_restart_names_its_vm():
     handover = Handover(two_failures())
     assert handover.problems() == {}
-    assert "could not restart db 1 (256 GiB) after a failure" in str(handover.offer.assessment.recommendation)
+    for_seller = Deal(two_failures()).assessment.recommendation
+    assert "could not restart db 1 (256 GiB) after a failure" in str(for_seller)
 
 
 @pytest.mark.slow

@@ -23,4 +23,6 @@ def test_an_array_replaces_ceph_with_fast_ports():
     offer = offer_of(array.keep().project.model_copy(update={"revisions": ceph.project.revisions}))
     card = "Network card, 2 × 100 Gbit/s QSFP28, BCM57508/57608"
     assert card in [str(line.text) for line in offer.lines if line.dropped]
-    assert f"Nodes: {card}" in [str(change.cause) for change in offer.changes]
+    (nodes,) = (row for row in offer.revision_changes.details if str(row.label) == "Nodes")
+    assert "× 100" in str(nodes.before)
+    assert "× 100" not in str(nodes.after)
