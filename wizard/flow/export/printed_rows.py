@@ -81,7 +81,19 @@ class RowPair(NamedTuple):
     @property
     def net(self) -> Decimal:
         """The change in the total."""
-        return (self.new.net if self.new else ZERO) - (self.old.net if self.old else ZERO)
+        old_net = ZERO if self.old is None else self.old.net
+        new_net = ZERO if self.new is None else self.new.net
+        return new_net - old_net
+
+    @property
+    def old_cells(self) -> dict[str, Cell]:
+        """The cells of the sent revision; none if it lacks the row."""
+        return {} if self.old is None else self.old.cells
+
+    @property
+    def new_cells(self) -> dict[str, Cell]:
+        """The cells of the draft; none if it lacks the row."""
+        return {} if self.new is None else self.new.cells
 
     @property
     def is_repriced(self) -> bool:
@@ -92,8 +104,8 @@ class RowPair(NamedTuple):
 
     def differing_cells(self) -> dict[str, Cell]:
         """Return the cells that differ, by name. It is empty if only minor ones do."""
-        old = self.old.cells if self.old else {}
-        new = self.new.cells if self.new else {}
+        old = self.old_cells
+        new = self.new_cells
         names = [name for name in new | old if name not in old or name not in new or _differ(old[name], new[name])]
         cells = {name: cell for name, cell in (old | new).items() if name in names and cell.follows not in names}
         return cells if any(cell.weight != "minor" for cell in cells.values()) else {}
@@ -106,7 +118,7 @@ class RowPair(NamedTuple):
 
     def in_full(self) -> ChangedRow:
         """Return both rows with their main and context cells, and the details that differ."""
-        cells = (self.old.cells if self.old else {}) | (self.new.cells if self.new else {})
+        cells = self.old_cells | self.new_cells
         has_both = self.old is not None and self.new is not None
         differing = self.differing_cells() if has_both else {}
         return self.with_cells([name for name, cell in cells.items() if cell.weight != "detail" or name in differing])

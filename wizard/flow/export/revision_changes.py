@@ -50,7 +50,8 @@ def with_changes_since_revision(offer: Offer, project: Project) -> Offer:
     amounts = [row for row in changes.details if row.kind == "item"]
     listed = [_as_change(row) for row in amounts]
     summary = [_as_change(row) for row in changes.summary if row.kind == "item"]
-    if _hides_amounts(project, sent) and sent.currency == offer.currency and offer.total_net != sent.total_net:
+    is_package = _has_package_price(project, sent)
+    if is_package and sent.currency == offer.currency and offer.total_net != sent.total_net:
         package = OfferChange(PACKAGE_TITLE, Text("new price"), offer.total_net - sent.total_net)
         listed.append(package)
         summary.append(package)
@@ -75,18 +76,19 @@ def _sent_offer(project: Project, sent: Revision) -> Offer:
     return replace(rebuilt, sized=replace(rebuilt.sized, is_rebuilt=True))
 
 
-def _hides_amounts(project: Project, sent: Revision) -> bool:
+def _has_package_price(project: Project, sent: Revision) -> bool:
     return bool(project.offer.package_price or sent.asked.offer.package_price)
 
 
 def _compare(old: Offer, new: Offer, sent: Revision) -> RevisionChanges:
-    hides_amounts = _hides_amounts(new.project, sent) or sent.currency != new.currency
+    is_package = _has_package_price(new.project, sent)
+    hides_amounts = is_package or sent.currency != new.currency
     old_items = item_rows(old, PrintedSites(old.design))
     new_items = item_rows(new, PrintedSites(new.design, old.design))
     if hides_amounts:
         # The amount of a single change would reveal the price of its item, or mix two currencies.
-        old_items = _without_amounts(old_items, hides_discount=_hides_amounts(new.project, sent))
-        new_items = _without_amounts(new_items, hides_discount=_hides_amounts(new.project, sent))
+        old_items = _without_amounts(old_items, hides_discount=is_package)
+        new_items = _without_amounts(new_items, hides_discount=is_package)
     items = sorted(paired_rows(old_items, new_items), key=_rank)
     statements = [*_fact_pairs(old, new), *paired_rows(term_rows(old), term_rows(new))]
     changed_statements = [pair for pair in statements if pair.differing_cells()]
