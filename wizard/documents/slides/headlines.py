@@ -16,7 +16,6 @@ from wizard.model.results.capacity_summary import capacity_title
 from wizard.model.results.deal_facts import DealFacts
 from wizard.model.results.design import Design
 from wizard.model.results.loads import fastest_growth, growth_parameters
-from wizard.model.results.site_facts import Guests
 from wizard.model.results.site_loss import SiteFailover
 from wizard.model.sales.offer import Offer
 from wizard.model.values.durations import approximate_duration
@@ -41,12 +40,6 @@ _HIGHEST_LOAD = _CapacityTitles(
 )
 
 
-def _kinds_of(guests: Guests) -> Text:
-    if not guests.containers:
-        return Text("VMs")
-    return Text("VMs and containers") if guests.vms else Text("containers")
-
-
 def requirements_headline(offer: Offer, facts: DealFacts, disk_bytes: int) -> Text:
     """Return what the design misses, or else what it is for."""
     if not facts.is_sound:
@@ -69,7 +62,7 @@ def design_headline(offer: Offer, facts: DealFacts) -> Text:
     if not facts.has_nodes or falls_short or not facts.guests.total:
         return Text("The solution")
     return _servers_headline(facts).filled(
-        n=facts.servers, standby=facts.standby_servers, sites=facts.site_count, guests=_kinds_of(facts.guests)
+        n=facts.servers, standby=facts.standby_servers, sites=facts.site_count, guests=facts.guests.describe_kinds()
     )
 
 
@@ -104,10 +97,11 @@ def capacity_headline(offer: Offer, facts: DealFacts, cluster: Design, loads: Se
         text = texts.site_down if cluster.recovery.site_loss_survived else texts.nodes_down
     elif site is None and facts.standby_servers:
         text = Text("After a failover, your {guests} use up to {percent} % of the {capacity}")
+    guests = facts.guests if site is None else site.guests
     text = text.filled(
         percent=headroom or round(max(loads) * 100),
         n=cluster.compute.failures_tolerated,
-        guests=_kinds_of(facts.guests if site is None else site.guests),
+        guests=guests.describe_kinds(),
         capacity=Text("capacity") if cluster.storage.specified else Text("compute capacity"),
     )
     _, years = growth_parameters(offer.assessment)
@@ -123,7 +117,7 @@ def failures_headline(facts: DealFacts, key_facts: Sequence[KeyFact]) -> Text:
         headline = _manual_failover_headline(facts, facts.manual_failover)
     else:
         headline = _server_failure_headline(facts, key_facts)
-    headline = headline.filled(guests=_kinds_of(facts.guests))
+    headline = headline.filled(guests=facts.guests.describe_kinds())
     if facts.is_sound and facts.backup.kind == "none":
         return Text("{headline}; backup is not included", headline=headline)
     if facts.is_sound and facts.backup.vms_left_out:

@@ -32,6 +32,12 @@ class Guests(NamedTuple):
         """The VMs and the containers."""
         return self.vms + self.containers
 
+    def describe_kinds(self) -> Text:
+        """Return what they are, without their numbers."""
+        if not self.containers:
+            return Text("VMs")
+        return Text("VMs and containers") if self.vms else Text("containers")
+
     def describe(self) -> Text:
         """Return the numbers, such as “8 VMs and 20 containers”."""
         if not self.containers:
