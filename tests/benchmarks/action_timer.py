@@ -37,8 +37,14 @@ class ActionTimer:
         self.rest()
         monitor = StallMonitor()
         loop = QEventLoop()
-        QTimer.singleShot(20, lambda: (mark_gui_busy(), action()))  # as a real click or key press would
-        QTimer.singleShot(20 + _OBSERVE_MS, loop.quit)
+
+        def act() -> None:
+            # Two timers that start together may fire in either order, so the observation starts here.
+            QTimer.singleShot(_OBSERVE_MS, loop.quit)
+            mark_gui_busy()  # as a real click or key press would
+            action()
+
+        QTimer.singleShot(20, act)
         loop.exec()
         self.rest()
         monitor.stop()
