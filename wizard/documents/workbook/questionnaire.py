@@ -19,8 +19,9 @@ from wizard.model.inputs.customer_answers import QUESTIONNAIRE_FORMAT
 from wizard.model.labels.form_layout import FormQuestion, FormSection
 from wizard.model.values.text import Language, Text
 
-_NUMBER, _LABEL, _LABEL_END, _FIELD, _ARROW, _ID = range(1, 7)
-_WIDTHS: Final = (1.3, 3.6, 36, 36, 33, 2.4, 20)
+_NUMBER, _LABEL, _LABEL_END, _FIELD, _MARGIN, _ID = range(1, 7)
+"""The margin holds the button that a spreadsheet shows beside a selected field with choices."""
+_WIDTHS: Final = (1.3, 3.6, 36, 36, 36, 2.4, 20)
 _LIST_COLUMNS: Final = (
     (Text("Name"), 32),
     (Text("vCPUs"), 11),
@@ -30,6 +31,7 @@ _LIST_COLUMNS: Final = (
 )
 _LIST_HEADER_ROW: Final = 3
 _LIST_ROWS: Final = 45
+_ALL_FIELDS: Final = "A1:E100"
 _FIELD_COLOUR: Final = "#FFFDF0"
 _LOGO_PIXELS: Final = (110, 40)
 _ROW_HEIGHT: Final = 18.75
@@ -70,7 +72,6 @@ class _FormWriter:
     def __init__(self, styles: WorkbookStyles, brand: Brand, currency: str) -> None:
         self._styles = styles
         self._brand = brand
-        self._currency = currency
         self._sheet = self._add_sheet(Text("Questions"))
         self._list = self._add_sheet(Text("VM list"))
         self._choices = styles.file.add_worksheet(self._render(Text("Choices")))
@@ -97,7 +98,8 @@ class _FormWriter:
         return sheet
 
     def _merge(self, row: int, first: int, last: int, text: str, style: Format) -> None:
-        self._sheet.merge_range(row, first, row, last, "", style)
+        if first != last:
+            self._sheet.merge_range(row, first, row, last, "", style)
         if text:
             self._sheet.write_string(row, first, clean_text(text), style)
 
@@ -111,7 +113,7 @@ class _FormWriter:
         brand = self._brand
         for column, width in enumerate(_WIDTHS):
             sheet.set_column(column, column, width, None, {"hidden": column == _ID})
-        self._merge(self._next_row(6), _NUMBER, _ARROW, "", self._format(bg_color=PALETTE["accent"]))
+        self._merge(self._next_row(6), _NUMBER, _FIELD, "", self._format(bg_color=PALETTE["accent"]))
         sheet.write_string(0, _ID, QUESTIONNAIRE_FORMAT)
         self._next_row(10)
         top = self._next_row(18)
@@ -120,26 +122,26 @@ class _FormWriter:
             top, _NUMBER, top + 1, _LABEL_END, self._render(Text("Questions about your new servers")), title_format
         )
         name_format = self._format(bold=True, font_color=PALETTE["accent"], align="right", shrink=True)
-        self._merge(top, _FIELD, _ARROW, truncate_line(brand.name, 80), name_format)
+        self._merge(top, _FIELD, _FIELD, truncate_line(brand.name, 80), name_format)
         contact = " · ".join(filter(None, (brand.contact.name, brand.contact.phone)))
         contact_format = self._format(font_size=9, font_color=PALETTE["quiet"], align="right", shrink=True)
-        self._merge(self._next_row(14), _FIELD, _ARROW, truncate_line(contact, 80), contact_format)
+        self._merge(self._next_row(14), _FIELD, _FIELD, truncate_line(contact, 80), contact_format)
         self._insert_logo(top)
         self._next_row(4)
-        first = Text(
-            "Only question 1 needs an answer. Fill in the yellow fields, and leave empty what you do not know."
-        )
-        second = Text("Then save this file and send it back to us. We will prepare an offer from your answers.")
+        self._write_introduction()
+
+    def _write_introduction(self) -> None:
+        brand = self._brand
+        sending = Text("Then save this file and send it back to us. We will prepare an offer from your answers.")
         if brand.contact.email:
-            second = Text("Then save this file and send it to {email}. We will prepare an offer from your answers.")
-        lines = (self._render(first), self._render(second.filled(email=truncate_line(brand.contact.email, 80))))
-        self._merge(
-            self._next_row(40),
-            _NUMBER,
-            _ARROW,
-            "\n".join(lines),
-            self._format(font_color=PALETTE["quiet"], text_wrap=True),
+            sending = Text("Then save this file and send it to {email}. We will prepare an offer from your answers.")
+        lines = (
+            Text("Only question 1 needs an answer. Fill in the yellow fields, and leave empty what you do not know."),
+            Text("Click a field to see its choices. If Excel shows a yellow bar, click “Enable Editing” first."),
+            sending.filled(email=truncate_line(brand.contact.email, 80)),
         )
+        style = self._format(font_color=PALETTE["quiet"], text_wrap=True)
+        self._merge(self._next_row(54), _NUMBER, _FIELD, "\n".join(map(self._render, lines)), style)
 
     def _insert_logo(self, row: int) -> None:
         if self._brand.logo is None:
@@ -162,7 +164,7 @@ class _FormWriter:
         )
 
     def write_section(self, number: int, section: FormSection) -> None:
-        self._merge(self._next_row(5), _NUMBER, _ARROW, "", self._format(bottom=1, bottom_color=PALETTE["line"]))
+        self._merge(self._next_row(5), _NUMBER, _FIELD, "", self._format(bottom=1, bottom_color=PALETTE["line"]))
         self._next_row(6)
         number_format = self._format(bold=True, font_size=13, font_color=PALETTE["accent"], align="left")
         self._sheet.write_number(self._row, _NUMBER, number, number_format)
@@ -196,9 +198,9 @@ class _FormWriter:
             "indent": 1,
         }
         if question.kind == "remarks":
-            self._write_label(question.text, question.hint, last=_ARROW)
+            self._write_label(question.text, question.hint, last=_FIELD)
             row = self._next_row(44)
-            self._merge(row, _LABEL, _ARROW, "", self._format(**field, num_format="@", text_wrap=True, valign="top"))
+            self._merge(row, _LABEL, _FIELD, "", self._format(**field, num_format="@", text_wrap=True, valign="top"))
             self._sheet.write_string(row, _ID, question.id)
             return
         row = self._write_label(question.text, question.hint, is_heading=is_heading)
@@ -214,20 +216,8 @@ class _FormWriter:
             )
             return
         self._sheet.write_string(row, _ID, question.id)
-        # A text field keeps a telephone number, or an entry that starts with “=”, as it was typed.
-        formats = {"money": f'#,##0 "{self._currency}"', "count": "General", "number": "General"}
-        self._sheet.write_blank(
-            row, _FIELD, None, self._format(**field, right=0, shrink=True, num_format=formats.get(question.kind, "@"))
-        )
-        arrow = self._format(
-            bg_color=_FIELD_COLOUR,
-            border=1,
-            left=0,
-            border_color=PALETTE["wire"],
-            font_size=7,
-            font_color=PALETTE["quiet"],
-        )
-        self._sheet.write_string(row, _ARROW, "▼" if question.options else "", arrow)
+        # A text field keeps what was typed. Excel would turn “2-3” into a date, and “=…” into a formula.
+        self._sheet.write_blank(row, _FIELD, None, self._format(**field, shrink=True, num_format="@"))
         self._next_row(_GAP_HEIGHT)
         if question.options:
             self._write_choices(row, question)
@@ -269,22 +259,15 @@ class _FormWriter:
         has_long_title = max(map(len, labels.values())) > _WIDTHS[_LABEL] + 2
         top = self._next_row(28 if has_long_title else _ROW_HEIGHT)
         self._next_row(34)
-        spans = ((_LABEL, _LABEL), (_LABEL_END, _LABEL_END), (_FIELD, _ARROW))
-        for (key, label), (first, last) in zip(labels.items(), spans, strict=True):
-            for row, text, style in (
-                (top, label, title_format),
-                (top + 1, self._render(question.explanations[key]), text_format),
-            ):
-                if first == last:
-                    self._sheet.write_string(row, first, text, style)
-                else:
-                    self._merge(row, first, last, text, style)
+        for (key, label), column in zip(labels.items(), (_LABEL, _LABEL_END, _FIELD), strict=True):
+            self._sheet.write_string(top, column, label, title_format)
+            self._sheet.write_string(top + 1, column, self._render(question.explanations[key]), text_format)
             rule = {
                 "type": "formula",
                 "criteria": f'=LEFT({absolute_cell(answer_row, _FIELD)},2)="{label[:2]}"',
                 "format": chosen_format,
             }
-            self._sheet.conditional_format(top, first, top + 1, last, rule)
+            self._sheet.conditional_format(top, column, top + 1, column, rule)
         self._next_row(5)
 
     def _write_list(self) -> None:
@@ -315,8 +298,10 @@ class _FormWriter:
             sheet.write_string(
                 _LIST_HEADER_ROW, column, self._render(title), self._styles.header_format(right=is_number)
             )
-            alignment = {"align": "right"} if is_number else {"align": "left", "indent": 1, "num_format": "@"}
-            style = self._format(bg_color=_FIELD_COLOUR, border=1, border_color=PALETTE["line"], **alignment)
+            alignment = {"align": "right"} if is_number else {"align": "left", "indent": 1}
+            style = self._format(
+                bg_color=_FIELD_COLOUR, border=1, border_color=PALETTE["line"], num_format="@", **alignment
+            )
             for row in range(_LIST_HEADER_ROW + 1, _LIST_HEADER_ROW + 1 + _LIST_ROWS):
                 sheet.write_blank(row, column, None, style)
         sheet.freeze_panes(_LIST_HEADER_ROW + 1, 0)
@@ -324,10 +309,12 @@ class _FormWriter:
         sheet.fit_to_pages(1, 0)
 
     def finish(self) -> None:
-        self._sheet.print_area(0, 0, self._row - 1, _ARROW)
+        self._sheet.print_area(0, 0, self._row - 1, _FIELD)
         self._sheet.fit_to_pages(1, 1)
         self._sheet.protect()
         self._write_list()
+        for sheet in (self._sheet, self._list):
+            sheet.ignore_errors({"number_stored_as_text": _ALL_FIELDS})
         self._choices.hide()
         properties = {
             "title": self._render(Text("Questions about your new servers")),

@@ -19,6 +19,8 @@ _SURVEY_HINTS: Final = {
     "distance": _TWO_SITES_ONLY,
     "site-line": _TWO_SITES_ONLY,
     "site-data-loss": Text("Only for standby."),
+    "line": Text("Only for one site, if backups go to a provider."),
+    "years": Text("The subscriptions run as long, but at most five years."),
 }
 
 
