@@ -28,6 +28,7 @@ LinkField = Literal["rtt_ms", "gbps"]
 _HEAD_OFFICE: Final = Text("Headquarters")
 _FIRST_SITE: Final = Text("Site 1")
 _STANDBY_SITE: Final = Text("Standby site")
+_OFFSITE_LINK_PATH: Final = "backup.offsite_mbps"
 SITE_LOSS_PATH: Final = "availability.survive_site_loss"
 SITE_RPO_PATH: Final = "availability.site_rpo_minutes"
 SITE_RTO_PATH: Final = "availability.site_rto_minutes"
@@ -93,12 +94,28 @@ def with_site_layout(
     default_names = (unused_site_name((), language), _HEAD_OFFICE.render(language), _FIRST_SITE.render(language))
     if any(result.sites == (Site(name=name),) for name in default_names):
         result = remove_sites(result, {0})
+    if _would_misuse_internet_speed(project, result):
+        result = with_answer(result, _OFFSITE_LINK_PATH, None)
     if layout == "branches":
         return with_answer(result, SITE_LOSS_PATH, bool(get_answer(project, SITE_LOSS_PATH)))
     if wanted and layout != "single":
         result = _with_links(result, link_pairs(result, layout))
     result = validated_copy(result, unknown=tuple(path for path in result.unknown if not path.startswith("site_links")))
     return with_answer(result, SITE_LOSS_PATH, len(site_names(result, "data", "standby")) > 1)
+
+
+def sends_backups_to_provider(project: Project) -> bool:
+    """Return whether a provider holds the backups or a copy of them."""
+    backup = project.backup
+    return backup is not None and ("hosted" in (backup.target, backup.offsite) or bool(backup.s3))
+
+
+def _would_misuse_internet_speed(before: Project, after: Project) -> bool:
+    """Whether a single site's Internet speed would be taken for the link to the sites that it has just got."""
+    if site_layouts(before) != {"single"} or site_layouts(after) == {"single"}:
+        return False
+    has_own_copy = get_answer(before, "backup.offsite") not in (None, "none") or sends_backups_to_provider(before)
+    return get_answer(before, _OFFSITE_LINK_PATH) is not None and not has_own_copy
 
 
 def with_main_layout(project: Project, layout: MainLayout, language: Language) -> Project:
@@ -250,6 +267,9 @@ def list_removed_input(before: Project, after: Project) -> list[Text]:
         if any(site.count > 1 for site in before.sites if site.name in removed):
             parts.append(Text("Of identical branches, only the VMs of one are kept."))
         parts.append(Text("You can delete VMs under Workload."))
+    if _would_misuse_internet_speed(before, after):
+        text = Text("The Internet speed of {n:number} Mbit/s was cleared, because the backups now use the site links.")
+        parts.append(text.filled(n=get_answer(before, _OFFSITE_LINK_PATH)))
     rpo = get_answer(before, SITE_RPO_PATH)
     if get_answer(before, SITE_RTO_PATH) != get_answer(after, SITE_RTO_PATH):
         parts.append(Text("The limits for the loss of a site were cleared."))
