@@ -17,6 +17,7 @@ from wizard.importers.files.file_kind import file_kind
 from wizard.importers.files.json_text import extract_json
 from wizard.importers.files.record_text import parse_json_records
 from wizard.importers.files.tables import ANY_SHEET, ImportSource, RawTable
+from wizard.importers.form_lists import added_sheets
 from wizard.importers.formats import all_formats, detect_csv_sheet, detect_format, identify_sheets
 from wizard.importers.inventory import merging, preview
 from wizard.importers.inventory.format_declaration import FormatMatch, InventoryFormat
@@ -27,7 +28,7 @@ from wizard.importers.inventory.platform import detect_hypervisor
 from wizard.importers.inventory.repeats import compare_files
 from wizard.importers.inventory.unknown_files import explain_unknown_file
 from wizard.importers.inventory.utilisation import describe_load
-from wizard.importers.questionnaire import form_sheets, list_sheets
+from wizard.importers.questionnaire import form_sheets
 from wizard.model.imported.column_meanings import IGNORED_SHEET, OpenQuestions, TableInterpretation
 from wizard.model.imported.inventory import Inventory
 from wizard.model.values.faults import FileFault, describe_os_error
@@ -162,7 +163,7 @@ def _open_workbook(path: Path, overrides: Mapping[str, str]) -> ImportSource:
     if plan.unused_columns or len(source.tables) < len(source.sheets):
         source = tables.read_workbook(path, ANY_SHEET)
     if form_sheets(source.tables) is not None:
-        lists = list_sheets(source.tables)
+        lists = added_sheets(source.tables).lists
         source = replace(source, tables=lists, sheets=tuple(table.name for table in lists.values()))
     return replace(source, tables=identify_sheets(source.tables))
 

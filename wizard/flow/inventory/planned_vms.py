@@ -146,7 +146,7 @@ def _fill_unknown(
     assumed: int | None = getattr(inventory.choices, f"assumed_{figure}")
     if assumed is not None:
         estimate = assumed
-        text = Text("VMs with unknown {what}: {count}; {value} each, as specified")
+        text = Text("VMs with unknown {what}: {count}; estimated at {value} each")
     else:
         estimate = median_low(known or _all_known_values(inventory, figure))
         text = Text("VMs with unknown {what}: {count}; estimated at {value} each, the median of the others")

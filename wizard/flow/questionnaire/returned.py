@@ -4,13 +4,14 @@ from __future__ import annotations
 
 import re
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import Final
 
 from wizard.flow.questionnaire.form import form_questions
 from wizard.importers.files.tables import ANY_SHEET, Cell, RawTable, read_workbook
-from wizard.importers.questionnaire import form_sheets, list_sheets
+from wizard.importers.form_lists import added_sheets
+from wizard.importers.questionnaire import form_sheets
 from wizard.importers.sniffing import sniff_kind
 from wizard.model.imported.column_meanings import cell_as_text
 from wizard.model.inputs.customer_answers import QUESTIONNAIRE_FORMAT
@@ -20,6 +21,8 @@ from wizard.model.values.text import Text
 from wizard.persistence.languages import LANGUAGES
 
 _ARROW: Final = "▼"
+"""The forms of 0.10.0 have it beside each field with choices."""
+_QUOTED_ROWS: Final = 5
 _CURRENCY_CODE: Final = re.compile(r"[A-Z]{3}")
 _QUESTION_ID: Final = re.compile(r"[a-z][a-z-]{1,40}")
 
@@ -36,6 +39,14 @@ class ReturnedForm:
     options: Mapping[str, Mapping[str, str]]
     """The options of each question as this form lists them, such as “a) One site”, by their IDs."""
     has_list: bool
+    further_sheets: Mapping[str, str]
+    """The first lines of each sheet that is no list of VMs, by its name."""
+    list_fault: str = ""
+    """Why the list was not imported."""
+
+    def without_list(self, reason: str) -> ReturnedForm:
+        """Return the form whose answers open although its list was not imported."""
+        return replace(self, has_list=False, list_fault=reason)
 
 
 def find_returned_form(paths: Sequence[Path]) -> Path | None:
@@ -79,7 +90,17 @@ def read_returned_form(path: Path) -> ReturnedForm:
             if texts[2:]:
                 options.setdefault(texts[0], {})[texts[1]] = texts[2]
     cells = {} if sheets.questions is None else _fields(sheets.questions)
-    return ReturnedForm(path, language, currency, cells, options, bool(list_sheets(tables)))
+    added = added_sheets(tables)
+    further = {sheet.name: _first_lines(sheet) for sheet in added.others}
+    return ReturnedForm(path, language, currency, cells, options, bool(added.lists), further)
+
+
+def _first_lines(sheet: RawTable) -> str:
+    rows = (sheet.header, *(cells for _, cells in sheet.rows[:_QUOTED_ROWS]))
+    lines = [", ".join(cell_as_text(cell) for cell in row if cell != "") for row in rows]
+    if sheet.rows[_QUOTED_ROWS:]:
+        lines.append("…")
+    return " / ".join(filter(None, lines))
 
 
 def _fields(sheet: RawTable) -> dict[str, Cell]:

@@ -58,6 +58,8 @@ class RawTable:
     """The number of the first row in the file that is not empty."""
     margins: tuple[str, ...] = ()
     """The letterheads and footers of a PDF's pages, which are not among the surroundings."""
+    counts_bare_names: bool = False
+    """Whether a row with only a name is a VM, because a form asks for one row for each. Otherwise, it is a title."""
 
 
 @dataclass(frozen=True)

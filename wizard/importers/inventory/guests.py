@@ -14,7 +14,7 @@ from wizard.importers.columns.byte_sizes import SizeParser, is_unknown
 from wizard.importers.columns.cells import column_texts, map_distinct, normalise_heading, parse_bool
 from wizard.importers.columns.headings import CELL_KEYWORDS, POWER_STATES, TOTAL_LABELS
 from wizard.importers.columns.numbers import Number
-from wizard.importers.columns.remarks import is_blank
+from wizard.importers.columns.remarks import is_blank, is_sentence
 from wizard.importers.columns.rows import RunningTotals, is_total_label, is_total_row, repeats_header
 from wizard.importers.files.tables import Cell, RawTable
 from wizard.importers.inventory.descriptions import read_descriptions
@@ -322,6 +322,8 @@ def _as_restored(machine: MachineRow) -> MachineRow:
 
 
 def _is_title(machine: MachineRow, cells: Sequence[Cell], columns: ColumnDetection) -> bool:
+    if columns.table.counts_bare_names and not is_sentence(machine.name):
+        return False
     empty = cells.count("")
     if columns.is_hand_kept and not any(machine.amounts.values()):
         empty = sum(map(is_blank, cells))
