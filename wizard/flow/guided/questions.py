@@ -41,6 +41,8 @@ class AnswerOption:
     """Whether the option is only used as an assumption and cannot be selected."""
     exclusive: bool = False
     """Whether selecting it excludes all other options."""
+    up_to: float | None = None
+    """The largest typed figure that selects it."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -62,6 +64,8 @@ class SurveyQuestion:
     """The options that a tile for a server's failure writes."""
     is_in_form: bool = False
     """Whether the questionnaire asks it."""
+    unit: str | None = None
+    """The unit of a figure that a customer types instead of an option."""
 
     @property
     def key(self) -> str:
@@ -106,6 +110,7 @@ def load_questionnaire() -> Questionnaire:
             is_main=entry.get("main", False),
             tile_options=tuple(entry.get("tiles", ())),
             is_in_form=entry.get("form", False),
+            unit=entry.get("unit"),
         )
         for entry in data["question"]
     )
@@ -115,7 +120,9 @@ def load_questionnaire() -> Questionnaire:
 def _parse_option(entry: Mapping[str, Any]) -> AnswerOption:
     hidden = entry.get("hidden", False)
     exclusive = entry.get("alone", False)
-    return AnswerOption(entry["id"], Text.of(entry["text"]), entry.get("set", {}), hidden, exclusive)
+    return AnswerOption(
+        entry["id"], Text.of(entry["text"]), entry.get("set", {}), hidden, exclusive, entry.get("up_to")
+    )
 
 
 # --- answering --------------------------------------------------------------------------------------------------------

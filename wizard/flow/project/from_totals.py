@@ -71,7 +71,7 @@ def _average_sizes(totals: WorkloadTotals, listed: Sequence[GuestGroup]) -> list
         least = guests + _sum_field(listed, "vcpus")
         raise InputFault(Text("Each VM needs a vCPU: enter at least {n:vCPU|vCPUs} in total.", n=least))
     shares = {
-        field: _divide(field, remainder.get(field, guests * _default_per_guest(field)), guests) for field in _FIGURES
+        field: _divide(field, remainder.get(field, guests * default_per_guest(field)), guests) for field in _FIGURES
     }
     bounds = sorted({0, guests, *(share.larger_guests for share in shares.values())})
     return [
@@ -114,7 +114,8 @@ def _sum_field(groups: Sequence[GuestGroup], field: str) -> int:
     return sum(group.count * int(getattr(group, field)) for group in groups)
 
 
-def _default_per_guest(field: str) -> int:
+def default_per_guest(field: str) -> int:
+    """Return the vCPUs, the memory or the disk of a typical VM."""
     default = load_presets().totals[field]
     return int(default) if field == "vcpus" else parse_size(default)
 
@@ -198,7 +199,7 @@ def infer_totals(project: Project) -> WorkloadTotals:
     if not average:
         return WorkloadTotals()
     assumed = [
-        field for field in _FIGURES if {getattr(group, field) for group in average} == {_default_per_guest(field)}
+        field for field in _FIGURES if {getattr(group, field) for group in average} == {default_per_guest(field)}
     ]
     if _GROUPS_PATH in project.unknown:
         assumed.append("guests")

@@ -31,10 +31,11 @@ class Application:
 
 
 class Presets(NamedTuple):
-    """The applications, and the defaults for workload totals."""
+    """The applications, the defaults for workload totals, and the limits of usual answers."""
 
     applications: tuple[Application, ...]
     totals: Mapping[str, Any]
+    unusual: Mapping[str, Any]
 
 
 @cache
@@ -52,7 +53,7 @@ def load_presets() -> Presets:
         )
         for entry in data["program"]
     )
-    return Presets(applications, data["totals"])
+    return Presets(applications, data["totals"], data["unusual"])
 
 
 def _without_text(entry: Mapping[str, Any]) -> dict[str, Any]:

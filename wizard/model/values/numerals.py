@@ -74,6 +74,17 @@ _MINUTE_FACTORS = (
     | _unit_spellings(60, "hours", "hour", "stunden", "stunde", "std.", "std", "h")
     | _unit_spellings(24 * 60, "days", "day", "tage", "tag", "d")
 )
+_DAY_FACTORS = (
+    _unit_spellings(1, "days", "day", "tage", "tag", "d")
+    | _unit_spellings(7, "weeks", "week", "wochen", "woche")
+    | _unit_spellings(Fraction(365, 12), "months", "month", "monate", "monat")
+    | _unit_spellings(365, "years", "year", "jahre", "jahr", "yrs")
+)
+_KILOMETRE_FACTORS = (
+    _unit_spellings(1, "kilometres", "kilometers", "kilometer", "km")
+    | _unit_spellings(Fraction(1, 1000), "metres", "meters", "meter", "m")
+    | _unit_spellings(Fraction("1.609344"), "miles", "mile")
+)
 _MEGABIT_FACTORS = _unit_spellings(1, "mbps") | _unit_spellings(1000, "gbps", "gbe")
 """The spellings that ``split_rate_unit`` leaves open; in a field for bits, “MBPS” means bits."""
 _UNIT_SUFFIXES: Mapping[str, Mapping[str, Fraction]] = {
@@ -81,6 +92,8 @@ _UNIT_SUFFIXES: Mapping[str, Mapping[str, Fraction]] = {
     "ms": _unit_spellings(1, "ms", "msec"),
     "min": _MINUTE_FACTORS,
     "h": {suffix: factor / 60 for suffix, factor in _MINUTE_FACTORS.items()},
+    "days": _DAY_FACTORS,
+    "km": _KILOMETRE_FACTORS,
     "years": _unit_spellings(1, "years", "year", "jahre", "jahren", "jahr", "yrs", "a"),
     "Mbit/s": _MEGABIT_FACTORS,
     "Gbit/s": {suffix: factor / 1000 for suffix, factor in _MEGABIT_FACTORS.items()},
