@@ -168,11 +168,11 @@ def test_a_field_is_read_or_left_open(read, cell, expected):
 
 
 def test_a_figure_or_a_yes_finds_its_option_and_a_doubtful_list_is_named(tmp_path):
-    answers = {"layout": "rooms", "years": "5", "growth": 0.1, "site-line": "1 Gbit", "line": "40", "network": "Ja"}
+    answers = {"layout": "rooms", "years": "5", "growth": 0.1, "site-line": "1 Gbit", "network": "Ja"}
     vms = [*VMS, ["app01", 4, "16 MB", 100, "Linux"]]
     project = returned_project(fill_questionnaire(tmp_path / "form.xlsx", answers, vms))
     assert (project.workload.years, project.workload.growth_percent_per_year) == (5, 10)
-    assert (project.site_links[0].gbps, project.backup.offsite_mbps, project.existing.switch_gbps) == (1, 40, 10)
+    assert (project.site_links[0].gbps, project.existing.switch_gbps) == (1, 10)
     found = notes(open_notes(project))
     assert found[0] == "Was the list read correctly? 1 point to check in the list below"
     assert "does not suit two sites" in found[1]
@@ -183,7 +183,7 @@ def test_a_growth_between_the_options_is_taken_and_quoted(tmp_path):
         fill_questionnaire(tmp_path / "form.xlsx", {"guests": 5, "growth": "ca. 12,5 % im Jahr"})
     )
     assert project.workload.growth_percent_per_year == 12.5
-    assert "How fast are your IT needs growing? “ca. 12,5 % im Jahr”; read as 12.5" in notes(open_notes(project))
+    assert "“ca. 12,5 % im Jahr”; read as 12.5 % a year" in notes(open_notes(project))[0].replace("\u00a0", " ")
 
 
 def test_a_form_of_format_1_still_opens():
@@ -194,7 +194,8 @@ def test_a_form_of_format_1_still_opens():
         "standby",
     )
     assert (project.customer_answers.count, project.budget.net, project.backup.keep.monthly) == (19, 250_000, 3)
-    assert [doubt.question for doubt in project.customer_answers.doubts] == ["backups", "branch-size", "branch-failure"]
+    doubted = [doubt.question for doubt in project.customer_answers.doubts]
+    assert doubted == ["backups", "line", "branch-size", "branch-failure"]
 
 
 @pytest.mark.slow

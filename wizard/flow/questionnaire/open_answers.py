@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import hashlib
 from collections.abc import Iterator
-from decimal import Decimal, InvalidOperation
+from decimal import Decimal
 from typing import Final, NamedTuple
 
 from wizard.documents.formatting import truncate_line
@@ -12,17 +12,24 @@ from wizard.flow.guided import wording
 from wizard.flow.guided.questions import is_applicable, open_questions, survey_answers
 from wizard.flow.guided.steps import StepId, StepProblem
 from wizard.flow.project.from_totals import count_vms_of_assumed_size
-from wizard.flow.project.site_layout import main_layout, site_names
-from wizard.flow.questionnaire.form import form_questions, survey_questions
-from wizard.flow.scenarios.failure_levels import LEVEL_TITLES, asked_failure_level
+from wizard.flow.project.site_layout import main_layout
+from wizard.flow.questionnaire.doubt_texts import (
+    describe_assumption,
+    describe_doubt,
+    describe_lacking_answer,
+    doubt_title,
+    question_title,
+    quote_answer,
+)
+from wizard.flow.questionnaire.form import survey_questions
+from wizard.flow.scenarios.failure_levels import asked_failure_level
 from wizard.model.inputs.answers import get_answer
 from wizard.model.inputs.customer_answers import DoubtfulAnswer
 from wizard.model.inputs.project import Project
-from wizard.model.labels.names import join_texts, plain_size
+from wizard.model.labels.names import join_texts
 from wizard.model.results.design import Design
 from wizard.model.values.text import Text
 
-_MAX_QUOTE: Final = 200
 _SETTLED: Final = "checked"
 _INFORMATIVE: Final = ("not-used", "overruled")
 _UNASKED: Final = ("growth", "site-line", "site-data-loss")
@@ -33,6 +40,10 @@ _PLACES: Final[dict[str, tuple[StepId, tuple[str, ...]]]] = {
     "staff": (StepId.WORKLOAD, ("workload.groups",)),
     "guests": (StepId.WORKLOAD, ("workload.groups",)),
     "disk": (StepId.WORKLOAD, ("workload.groups",)),
+    "list": (StepId.WORKLOAD, ("workload.groups",)),
+    "list-vcpus": (StepId.WORKLOAD, ("workload.groups",)),
+    "list-memory": (StepId.WORKLOAD, ("workload.groups",)),
+    "list-disk": (StepId.WORKLOAD, ("workload.groups",)),
     "layout": (StepId.SITES, ("availability.survive_site_loss", "sites")),
     "branches": (StepId.SITES, ("sites",)),
     "branch-guests": (StepId.SITES, ("workload.groups",)),
@@ -43,26 +54,6 @@ _PLACES: Final[dict[str, tuple[StepId, tuple[str, ...]]]] = {
     "budget": (StepId.BUDGET, ("budget.net",)),
 }
 """The step of each main question, and the fields that hold its answer."""
-_TITLES: Final = {
-    "staff": Text("How large is the company?"),
-    "guests": Text("How many virtual servers are there?"),
-    "disk": Text("How much data is there?"),
-    "branch-guests": Text("How many virtual servers run in each branch?"),
-    "branch-size": Text("How large are the VMs in the branches?"),
-    "branch-failure": Text("What if a server fails in a branch?"),
-}
-"""Questions whose wording in the form continues another one, or that the form does not ask."""
-_ASSUMPTIONS: Final = {
-    "layout": wording.PLAIN_LAYOUT_TITLES["single"],
-    "branches": Text("no branches"),
-    "branch-guests": Text("none, so the branches get no hardware"),
-    "branch-failure": LEVEL_TITLES["basic"],
-    "distance": Text("as close as the design needs"),
-    "site-line": Text("as fast as the design needs"),
-    "line": Text("as fast as the design needs"),
-    "backups": Text("as the design standard proposes"),
-    "budget": Text("no limit"),
-}
 
 
 class AnswerNote(NamedTuple):
@@ -78,13 +69,14 @@ class AnswerNote(NamedTuple):
 
 def answer_state(project: Project, doubt: DoubtfulAnswer) -> str:
     """Return a digest of the project's answer to a doubt's question."""
-    survey = survey_questions().get(doubt.question)
-    _, paths = _PLACES.get(doubt.question, (None, ()))
+    question_id = doubt.reading if doubt.kind == "lacks-answer" else doubt.question
+    survey = survey_questions().get(question_id)
+    _, paths = _PLACES.get(question_id, (None, ()))
     if survey is not None and is_applicable(survey, project):
         paths = tuple(survey.options[0].assignments)
     values = [_comparable(get_answer(project, path)) for path in paths]
     layout = main_layout(project) if doubt.kind == "conflict" else ""
-    return hashlib.sha256(repr((values, project.survey.get(doubt.question), layout)).encode()).hexdigest()[:16]
+    return hashlib.sha256(repr((values, project.survey.get(question_id), layout)).encode()).hexdigest()[:16]
 
 
 def _comparable(value: object) -> object:
@@ -152,21 +144,26 @@ def _customer_notes(project: Project, design: Design | None) -> Iterator[AnswerN
         return
     doubts = [doubt for doubt in _doubts(project) if _is_open(project, doubt)]
     doubts.sort(key=lambda doubt: doubt.kind != "conflict")
-    if missing := [_title(doubt.question) for doubt in doubts if doubt.kind == "not-found"]:
+    if missing := [question_title(doubt.question) for doubt in doubts if doubt.kind == "not-found"]:
         note = Text("The form was changed, so these were not read: {questions}", questions=join_texts(missing, " · "))
         yield AnswerNote(Text("Missing questions"), note)
     if not project.workload.groups:
         yield AnswerNote(wording.WORKLOAD_QUESTION, Text("no VMs could be read"), StepId.WORKLOAD)
     if project.inventory is not None and project.uses_inventory and project.inventory.points_to_check:
         note = Text("{n:point|points} to check in the list below", n=project.inventory.points_to_check)
-        yield AnswerNote(Text("Was the list read correctly?"), note)
+        yield AnswerNote(question_title("list"), note)
+    dependent = [doubt for doubt in doubts if doubt.kind == "lacks-answer"]
+    for lacking in dict.fromkeys(doubt.reading for doubt in dependent):
+        waiting = [doubt for doubt in dependent if doubt.reading == lacking]
+        yield _open_note(lacking, describe_lacking_answer(lacking, waiting))
     for doubt in doubts:
-        if doubt.kind != "not-found":
-            yield _open_note(doubt.question, _describe(project, doubt, design))
+        if doubt.kind not in ("not-found", "lacks-answer"):
+            note = describe_doubt(project, doubt, design)
+            yield _open_note(doubt.question, note)._replace(question=doubt_title(doubt))
     quoted = {doubt.question for doubt in doubts if doubt.kind != "not-found"}
     for question_id in _unanswered(project):
         if question_id not in quoted:
-            note = Text("unknown; assumed: {option}", option=_assumption(project, question_id, design))
+            note = Text("unknown; assumed: {option}", option=describe_assumption(project, question_id, design))
             yield _open_note(question_id, note)
 
 
@@ -195,83 +192,18 @@ def other_notes(project: Project) -> list[AnswerNote]:
     notes += (AnswerNote(question, answer) for question, answer in survey_answers(project))
     for doubt in _doubts(project):
         if doubt.kind in _INFORMATIVE:
-            notes.append(AnswerNote(_title(doubt.question), _describe(project, doubt, None)))
+            notes.append(AnswerNote(question_title(doubt.question), describe_doubt(project, doubt, None)))
         elif doubt.words and not _is_open(project, doubt):
-            notes.append(AnswerNote(_title(doubt.question), _quote(doubt)))
+            notes.append(AnswerNote(doubt_title(doubt), quote_answer(doubt)))
     return notes
-
-
-def _title(question_id: str) -> Text:
-    known = form_questions().get(question_id)
-    return _TITLES.get(question_id) or (Text("{name}", name=question_id) if known is None else known.text)
 
 
 def _open_note(question_id: str, note: Text) -> AnswerNote:
     """Return a note that leads to the field for its answer, if the project has one."""
     survey = survey_questions().get(question_id)
     if survey is not None and survey.options[0].assignments:
-        return AnswerNote(_title(question_id), note, survey.step, survey.key)
+        return AnswerNote(question_title(question_id), note, survey.step, survey.key)
     if question_id not in _PLACES:
-        return AnswerNote(_title(question_id), note)
+        return AnswerNote(question_title(question_id), note)
     step, paths = _PLACES[question_id]
-    return AnswerNote(_title(question_id), note, step, paths[0])
-
-
-def _quote(doubt: DoubtfulAnswer) -> Text:
-    return Text("“{words}”", words=truncate_line(doubt.words, _MAX_QUOTE)) if doubt.words else Text("unknown")
-
-
-def _assumption(project: Project, question_id: str, design: Design | None) -> Text | None:
-    if question_id == "branch-size":
-        return _describe_branch_size(project)
-    if question_id in survey_questions() and question_id not in _ASSUMPTIONS:
-        question = survey_questions()[question_id]
-        return question.assumed_option.text if question.options[0].assignments else None
-    if question_id == "failure":
-        if design is None:
-            return Text("as the design standard proposes")
-        return LEVEL_TITLES[asked_failure_level(project, design)[0]]
-    return _ASSUMPTIONS.get(question_id)
-
-
-def _describe_branch_size(project: Project) -> Text | None:
-    branches = site_names(project, "branch")
-    for group in project.workload.groups:
-        if group.site in branches:
-            text = Text("{n:vCPU|vCPUs}, {memory:size} of memory and {disk:size} of disk, like the smallest VM")
-            return text.filled(n=group.vcpus, memory=group.memory, disk=group.disk)
-    return None
-
-
-def _describe_reading(doubt: DoubtfulAnswer) -> Text:
-    question = form_questions().get(doubt.question)
-    if question is not None and doubt.reading in question.options:
-        return question.options[doubt.reading]
-    try:
-        number = Decimal(doubt.reading)
-        return plain_size(int(number)) if doubt.question == "disk" else Text("{n:number}", n=number)
-    except (InvalidOperation, ValueError, OverflowError):
-        return Text("{text}", text=doubt.reading[:_MAX_QUOTE])
-
-
-def _describe(project: Project, doubt: DoubtfulAnswer, design: Design | None) -> Text:
-    quote = _quote(doubt)
-    if doubt.kind == "read-as":
-        return Text("{quote}; read as {value}", quote=quote, value=_describe_reading(doubt))
-    if doubt.kind == "conflict" and doubt.question == "guests":
-        return Text("{quote}, but the list has {value}; the list is used", quote=quote, value=_describe_reading(doubt))
-    if doubt.kind == "conflict":
-        text = Text("{value}, which does not suit two sites that take over by themselves")
-        return text.filled(value=_describe_reading(doubt))
-    if doubt.kind == "overruled":
-        return Text("{quote}; not used, because a list or a count is more exact", quote=quote)
-    if doubt.kind == "not-used":
-        return Text("{quote}; not used, because it does not apply with the other answers", quote=quote)
-    assumption = _assumption(project, doubt.question, design)
-    if assumption is None:
-        return Text("{quote}; not understood, and not used", quote=quote)
-    if doubt.kind == "not-asked":
-        return Text("not asked; assumed: {option}", option=assumption)
-    if not doubt.words:
-        return Text("unknown; assumed: {option}", option=assumption)
-    return Text("{quote}; not understood, so we assume: {option}", quote=quote, option=assumption)
+    return AnswerNote(question_title(question_id), note, step, paths[0])

@@ -8,7 +8,6 @@ from decimal import Decimal
 from fractions import Fraction
 from typing import Final, Generic, NamedTuple, TypeVar
 
-from wizard.flow.guided.questions import SurveyQuestion
 from wizard.importers.columns.amounts import MAX_AMOUNT, named_currency, without_currency
 from wizard.importers.columns.cells import normalise_heading
 from wizard.importers.columns.remarks import without_remarks
@@ -16,7 +15,7 @@ from wizard.importers.files.tables import Cell
 from wizard.model.imported.column_meanings import cell_as_text
 from wizard.model.labels.form_layout import FormQuestion
 from wizard.model.values.money import to_cents
-from wizard.model.values.numerals import parse_numbers, parse_quantities
+from wizard.model.values.numerals import parse_numbers
 from wizard.model.values.units import TIB, ceil_exact, parse_size_input
 from wizard.persistence.languages import LANGUAGES, language
 
@@ -27,12 +26,9 @@ _AMOUNT: Final = re.compile(r"\d[\d.,'’ ]*(?:k|m|mio|tsd|tausend|thousand)?\b"
 _THOUSAND_EUROS: Final = re.compile(r"(?<=\d) ?T(?:€|EUR)", re.IGNORECASE)
 _OTHER_BASIS: Final = re.compile(r"million|\d ?t\b|grand|month|monat|year|jahr|gross|brutto|in[ck]l", re.IGNORECASE)
 """Words after which the figure alone is not the net budget, as in “900 a month” or “60,000 including VAT”."""
-_FIGURE_UNITS: Final = {"growth": "%", "years": "years", "site-line": "Gbit/s", "line": "Mbit/s"}
-"""The questions whose options stand for a figure, with the unit of their field."""
-_YEARLY_PERCENT: Final = re.compile(r"(?!.*mon(?:th|at))[^\d-]*(\d+(?:[.,]\d)?) ?%\D*", re.IGNORECASE)
-"""One percentage among words, as in “about 15 % a year”, but no range, decline or monthly rate."""
+_DATE: Final = re.compile(r"\d{4}-\d\d-\d\d(?:T[\d:]+)?")
 _YES: Final = ("yes", "ja")
-_MAX_FIELD_LENGTH: Final = 200
+MAX_FIELD_LENGTH: Final = 200
 
 
 class Reading(NamedTuple, Generic[_Value]):
@@ -45,13 +41,15 @@ class Reading(NamedTuple, Generic[_Value]):
 
 def read_choice(cell: Cell, question: FormQuestion, listed: Mapping[str, str]) -> Reading[str]:
     """Return the ID of an option. Its text in any of our languages counts, and then its letter."""
-    words = cell_as_text(cell).strip()[:_MAX_FIELD_LENGTH]
+    words = cell_as_text(cell).strip()[:MAX_FIELD_LENGTH]
     versions = (listed, *(question.lettered_options(language(code)) for code in LANGUAGES))
     for options in versions:
         for key, label in options.items():
             spellings = (normalise_heading(label), normalise_heading(label.partition(") ")[2]))
             if key in question.options and normalise_heading(words) in filter(None, spellings):
                 return Reading(key, is_plain=True)
+    if words.casefold() in _YES and "yes" in question.options:
+        return Reading("yes")
     match = _LETTER.fullmatch(words)
     if match is None:
         return Reading(None)
@@ -62,26 +60,9 @@ def read_choice(cell: Cell, question: FormQuestion, listed: Mapping[str, str]) -
     return Reading(chosen if chosen in question.options else None, is_plain=not match[2])
 
 
-def read_figure(cell: Cell, question: SurveyQuestion) -> Reading[str]:
-    """Return the option that a figure or a plain yes stands for, such as “5” for five years."""
-    words = cell_as_text(cell).strip()[:_MAX_FIELD_LENGTH]
-    options = {option.id: option for option in question.visible_options}
-    if words.casefold() in _YES and "yes" in options:
-        return Reading("yes")
-    unit = _FIGURE_UNITS.get(question.id)
-    if unit is None:
-        return Reading(None)
-    figures = set(parse_quantities(words, unit))
-    if unit == "%" and "%" not in words:  # A spreadsheet stores 10 % as 0.1.
-        figures = {figure * 100 if figure < 1 else figure for figure in figures}
-    meant = (key for key, option in options.items() if Fraction(option.assignments[question.key]) in figures)
-    return Reading(next(meant, None))
-
-
-def read_growth(cell: Cell) -> Reading[Decimal]:
-    """Return a growth in per cent that is none of the options."""
-    match = _YEARLY_PERCENT.fullmatch(cell_as_text(cell).strip()[:_MAX_FIELD_LENGTH])
-    return Reading(None if match is None else Decimal(match[1].replace(",", ".")))
+def is_date(cell: Cell) -> bool:
+    """Whether a spreadsheet has stored an entry as a date."""
+    return isinstance(cell, str) and _DATE.fullmatch(cell) is not None
 
 
 def _number(cell: Cell) -> Fraction | None:
@@ -104,7 +85,7 @@ def read_size(cell: Cell) -> Reading[int]:
     """Return bytes. As in the self-assessment, a number without a unit is in TB, and TB are binary."""
     if (number := _number(cell)) is not None:
         return Reading(ceil_exact(number * TIB) if number > 0 else None, is_plain=True)
-    words = cell_as_text(cell).strip()[:_MAX_FIELD_LENGTH]
+    words = cell_as_text(cell).strip()[:MAX_FIELD_LENGTH]
     exact = parse_size_input(words, binary=True, default_unit="TB")
     sizes = exact or parse_size_input(without_remarks(words), binary=True, default_unit="TB")
     # Of 1.500 TB, the smaller reading is the likely one.
@@ -113,7 +94,7 @@ def read_size(cell: Cell) -> Reading[int]:
 
 def read_amount(cell: Cell, currency: str) -> Reading[Decimal]:
     """Return an amount. A range or another currency is not understood."""
-    words = _THOUSAND_EUROS.sub("k EUR", cell_as_text(cell).strip()[:_MAX_FIELD_LENGTH])
+    words = _THOUSAND_EUROS.sub("k EUR", cell_as_text(cell).strip()[:MAX_FIELD_LENGTH])
     number = _number(cell)
     is_plain = number is not None
     if number is None:

@@ -11,7 +11,20 @@ from wizard.model.values.input_model import InputModel, Name
 
 QUESTIONNAIRE_FORMAT = "rackwright-questionnaire/1"
 DoubtKind = Literal[
-    "read-as", "not-understood", "not-used", "overruled", "conflict", "not-found", "unknown-question", "not-asked"
+    "read-as",
+    "not-understood",
+    "not-used",
+    "overruled",
+    "conflict",
+    "not-found",
+    "unknown-question",
+    "not-asked",
+    "date",
+    "unusual",
+    "lacks-answer",
+    "estimated",
+    "further-sheet",
+    "unread-list",
 ]
 MAX_QUOTE_LENGTH = 10_000
 
@@ -26,7 +39,7 @@ class DoubtfulAnswer(InputModel):
     words: Name = ""
     """What the customer wrote."""
     reading: Name = ""
-    """The number or the ID of the option that was taken instead, or of the other question in a ``conflict``."""
+    """The number or the ID of the option that was taken instead, the ID of a missing answer, or a sheet's name."""
     state: Annotated[str, Field(max_length=100)] = ""
     """Set by the program: digest of the project's answer. The doubt is settled once that is another."""
 
