@@ -8,6 +8,21 @@ from wizard.flow.questionnaire.blank import write_questionnaire
 from wizard.model.values.text import ENGLISH
 from wizard.persistence.languages import language
 
+AMBIGUOUS_LIST = [["Name", "vCPU", "RAM (GB)", "Disk (GB)"], ["db", 2, 8, 100], ["db", 2, 8, 900], ["web", 2, 4, 40]]
+"""It cannot be imported before someone says whether “db” is two VMs, or one with two disks."""
+
+
+def with_sheets(**sheets):
+    """Return an edit that adds sheets with these rows."""
+
+    def edit(book):
+        for name, rows in sheets.items():
+            sheet = book.create_sheet(name)
+            for row in rows:
+                sheet.append(row)
+
+    return edit
+
 
 def fill_questionnaire(path, answers, vms=(), code="en", edit=None):
     """Write a returned form. ``answers`` has each field by ID, and ``edit`` may change the workbook further."""

@@ -82,10 +82,19 @@ def _run_import(options: argparse.Namespace) -> int:
     try:
         inventory = read_inventory(options.files, locale, column_headings)
     except OpenQuestions as error:
-        if options.json:
+        fault = FileFault(error.source, map(_question_with_hint, error.questions))
+        if options.json:  # A program answers these questions itself.
             print_json(ImportQuestions(questions=list_questions(error.tables, locale)).model_dump(mode="json"))
-        raise FileFault(error.source, map(_question_with_hint, error.questions)) from None
-    _write_and_show(inventory, form, options, locale)
+            raise fault from None
+    except FileFault as error:
+        fault = error
+    else:
+        _write_and_show(inventory, form, options, locale)
+        return 0
+    # A fault in another file or in the arguments is for the user to mend.
+    if form is None or options.map or fault.source != form.path.name:
+        raise fault
+    _write_form_without_list(form.without_list(" ".join(fault.lines_in(locale))), options, locale)
     return 0
 
 
@@ -109,21 +118,28 @@ def import_form(path: Path, on: date, locale: Language) -> Project:
     from wizard.flow.guided.steps import new_project
     from wizard.flow.questionnaire.answers import with_form_answers
     from wizard.flow.questionnaire.returned import read_returned_form
+    from wizard.model.values.faults import FileFault
 
     form = read_returned_form(path)
     project = new_project(form.language).with_workload_date(on)
     if form.has_list:
-        project = import_with_defaults(path, on, locale, project)
+        try:
+            project = import_with_defaults(path, on, locale, project, form)
+        except FileFault as fault:
+            form = form.without_list(" ".join(fault.lines_in(locale)))
     project = with_form_answers(project, form)
     print_warnings(answer_lines(project, locale))
     return project
 
 
-def import_with_defaults(path: Path, on: date, locale: Language, project: Project | None = None) -> Project:
+def import_with_defaults(
+    path: Path, on: date, locale: Language, project: Project | None = None, form: ReturnedForm | None = None
+) -> Project:
     """Return the project that ``import`` would write, or ``project`` with these VMs. Print the totals and warnings."""
     from wizard.cli.report import audit_line, describe_inventory_totals
     from wizard.flow.inventory.importing import add_import, read_inventory, store_inventory
     from wizard.flow.inventory.planned_vms import MissingFigureFault
+    from wizard.flow.questionnaire.workload_answers import with_form_estimates
     from wizard.model.imported.column_meanings import OpenQuestions
     from wizard.model.inputs.project import Customer, Project
     from wizard.model.values.faults import FileFault
@@ -136,6 +152,8 @@ def import_with_defaults(path: Path, on: date, locale: Language, project: Projec
     try:
         inventory = read_inventory([path], locale)
         stored = store_inventory(inventory)
+        if form is not None:
+            stored = with_form_estimates(stored, form)
         project = add_import(empty, inventory, stored, locale)
     except OpenQuestions as error:
         raise FileFault(error.source, [*(question.text for question in error.questions), hint]) from None
@@ -162,12 +180,15 @@ def _write_and_show(
     from wizard.flow.inventory.regrouping import with_vms_changed
     from wizard.flow.inventory.vm_search import matching_vm_names
     from wizard.flow.questionnaire.answers import with_form_answers
+    from wizard.flow.questionnaire.workload_answers import with_form_estimates
     from wizard.model.values.faults import InputFault, sanitise_line
 
     stored = store_inventory(inventory, memory_in_gib=options.memory_in_gib)
     stored = stored.model_copy(update={"choices": _import_choices(stored, options)})
     stored = with_vms_changed(stored, matching_vm_names(stored, options.exclude), excluded=True)
     stored = with_vms_changed(stored, matching_vm_names(stored, options.keep), excluded=False, plan="size")
+    if form is not None:
+        stored = with_form_estimates(stored, form)
     answers: list[str] = []
     try:
         project = _imported_project(inventory, stored, options, locale)

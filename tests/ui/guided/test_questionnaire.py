@@ -7,12 +7,13 @@ from PySide6.QtWidgets import QAbstractButton
 
 from tests.support.commands import run_command
 from tests.support.days import DAY
-from tests.support.questionnaires import fill_questionnaire
+from tests.support.questionnaires import AMBIGUOUS_LIST, fill_questionnaire, with_sheets
 from tests.support.ui import fakes
 from wizard.app import build_services
 from wizard.flow.project.opening import open_project
 from wizard.flow.project.site_layout import STANDBY_RPO_MINUTES
 from wizard.flow.questionnaire.open_answers import describe_origin, open_notes
+from wizard.ui.files.list_dialog import ImportReviewDialog
 from wizard.ui.widgets.fields.form import FormField
 
 pytestmark = pytest.mark.slow
@@ -30,6 +31,26 @@ def test_a_returned_form_opens_on_workload_with_its_open_questions(open_window, 
     assert "From the questionnaire of Example Ltd." in words
     assert "“a lot”; not understood, so we assume: hardly, or not at all" in words
     assert "unknown; assumed: Automatic restart" in words or "unknown; assumed: No automatic restart" in words
+
+
+def test_the_total_fills_in_missing_disks_without_a_dialog(open_window, tmp_path):
+    form = fill_questionnaire(tmp_path / "form.xlsx", {"disk": 2}, [["web", 2, 8], ["db", 4, 32]])
+    person = open_window(replace(build_services(), today=lambda: DAY), fakes.Answers())
+    person.window.files.load_project(form)
+    person.qtbot.waitUntil(lambda: bool(person.session.project.workload.groups), timeout=30_000)
+    person.wait()
+    assert "from this total, we estimate" in person.words()
+
+
+def test_the_answers_open_if_the_import_of_the_list_is_cancelled(open_window, tmp_path):
+    form = fill_questionnaire(tmp_path / "form.xlsx", {"guests": 6}, edit=with_sheets(Plant=AMBIGUOUS_LIST))
+    person = open_window(replace(build_services(), today=lambda: DAY), fakes.Answers())
+    person.window.files.load_project(form)
+    person.qtbot.waitUntil(lambda: person.window.findChild(ImportReviewDialog) is not None, timeout=30_000)
+    person.window.findChild(ImportReviewDialog).reject()
+    person.wait()
+    assert sum(group.count for group in person.session.project.workload.groups) == 6
+    assert "only the answers are used: you have cancelled its import" in person.words()
 
 
 def test_a_standby_site_gets_hourly_backups_and_answer_now_finds_the_field(open_window, tmp_path):

@@ -29,6 +29,7 @@ from wizard.ui.widgets.busy import with_busy_bar_progress
 if TYPE_CHECKING:
     from wizard.flow.inventory.machine_lists import ColumnAnswers, MachineList
     from wizard.flow.inventory.planned_vms import MissingFigureFault
+    from wizard.flow.questionnaire.returned import ReturnedForm
     from wizard.model.imported.inventory import Inventory
     from wizard.model.inputs.project import Project
     from wizard.ui.files.list_dialog import ImportReviewDialog
@@ -47,14 +48,16 @@ class _ImportRequest:
     new_project: Project | None = None
     updates: bool = False
     """Whether the list is a newer state of the imported VMs."""
-    finish: Callable[[Project], Project] | None = None
-    """Adds what came with the list, such as the answers of a questionnaire."""
+    form: ReturnedForm | None = None
+    """The questionnaire that the list came with."""
 
     def apply(
         self, project: Project, inventory: Inventory, language: Language, size: SizeFunction, on: date
     ) -> Project:
         from wizard.flow.inventory.importing import add_import, store_inventory, without_vms
         from wizard.flow.inventory.regrouping import with_exceptions_of
+        from wizard.flow.questionnaire.answers import with_form_answers
+        from wizard.flow.questionnaire.workload_answers import with_form_estimates
         from wizard.flow.today.plan import with_first_plan, without_plan
 
         if self.updates:
@@ -64,8 +67,10 @@ class _ImportRequest:
         stored = store_inventory(inventory, self.earlier).model_copy(update={"choices": self.choices})
         base = without_vms(without_plan(project), language) if self.replaces else project
         stored = with_exceptions_of(stored, base.inventory or StoredInventory())
+        if self.form is not None:
+            stored = with_form_estimates(stored, self.form)
         imported = with_first_plan(add_import(base, inventory, stored, language), base, language, size, on)
-        return imported if self.finish is None else self.finish(imported)
+        return imported if self.form is None else with_form_answers(imported, self.form)
 
 
 class FileWorker(Protocol):
@@ -94,9 +99,22 @@ class InventoryCommands(QObject):
         self._window = window
         self._files = files
 
-    def read(
-        self, paths: list[Path], new_project: Project | None, finish: Callable[[Project], Project] | None = None
-    ) -> None:
+    def read_form(self, form: ReturnedForm, paths: list[Path], new_project: Project) -> None:
+        """Start a project from a returned questionnaire, with its list and any exports among ``paths``."""
+        if form.has_list or paths[1:]:
+            self.read(paths, new_project, form)
+        else:
+            self._open_answers(form, new_project)
+
+    def _open_answers(self, form: ReturnedForm, new_project: Project) -> None:
+        from wizard.flow.questionnaire.answers import with_form_answers
+
+        self.project_started.emit(new_project)
+        project = with_form_answers(new_project.with_workload_date(self._session.services.today()), form)
+        self._session.apply_change(project, Text("Import of {names}", names=form.path.name))
+        self._files.opened.emit(StepId.WORKLOAD)
+
+    def read(self, paths: list[Path], new_project: Project | None, form: ReturnedForm | None = None) -> None:
         """Import an inventory, asking the user first if it cannot go on without an answer, or the project has VMs."""
         from wizard.flow.inventory.machine_lists import read_machine_list
         from wizard.flow.self_assessment.workload import listed_workload
@@ -105,10 +123,17 @@ class InventoryCommands(QObject):
             stored = None if replaces else (new_project or self._session.project).inventory
             choices = (stored or StoredInventory()).choices
             self._import(
-                _ImportRequest(machines, None if updates else stored, choices, replaces, new_project, updates, finish)
+                _ImportRequest(machines, None if updates else stored, choices, replaces, new_project, updates, form)
             )
 
-        def on_read(machines: MachineList) -> None:
+        def go_on_without_list(reason: str) -> None:
+            if form is not None and new_project is not None:
+                self._open_answers(form.without_list(reason), new_project)
+
+        def on_read(machines: MachineList | FileFault) -> None:
+            if isinstance(machines, FileFault):
+                go_on_without_list(" ".join(machines.lines_in(language)))
+                return
             groups = (new_project or self._session.project).workload.groups
             has_vms = machines.inventory is not None and machines.inventory.totals.guests
             if self._session.plain and has_vms and listed_workload(self._session.project) is None:
@@ -128,13 +153,19 @@ class InventoryCommands(QObject):
                     updates=dialog.updates and bool(groups),
                 )
             )
+            dialog.rejected.connect(lambda: go_on_without_list(tr("you have cancelled its import")))
 
         read_inventory = self._session.services.read_inventory
         language = i18n.current_language()
         names = ", ".join(path.name for path in paths)
 
-        def read() -> MachineList:
-            return read_machine_list(names, lambda overrides: read_inventory(paths, language, overrides))
+        def read() -> MachineList | FileFault:
+            try:
+                return read_machine_list(names, lambda overrides: read_inventory(paths, language, overrides))
+            except FileFault as fault:
+                if form is None:
+                    raise
+                return fault
 
         self._run(with_busy_bar_progress(self._window, read), on_read)
 
