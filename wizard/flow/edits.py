@@ -9,7 +9,7 @@ from wizard.engine.requirements.held_concessions import concessions_apply, has_s
 from wizard.flow.configurator.keeping import after_commercial_edit
 from wizard.flow.project.answers import with_hardware_at_named_site
 from wizard.flow.project.branch_standby import with_branch_defaults
-from wizard.flow.project.concessions import holds_concessions, lacks_concessions, with_shown_concessions
+from wizard.flow.project.concessions import changes_scope, holds_concessions, lacks_concessions, with_shown_concessions
 from wizard.flow.project.default_names import with_translated_default_names
 from wizard.flow.project.planning_rules import project_rules
 from wizard.model.inputs.project import Project
@@ -46,7 +46,7 @@ def complete_edit(before: Project, edited: Project, shown: ShownProject, start: 
         The result on screen, which can be some edits behind. A commercial edit keeps its hardware.
     start
         The project before the edit's first keystroke, whose trade-offs stay. With None, as in the self-assessment,
-        the edit stores none.
+        only a priced choice stores them, and another workload or other sites let the budget choose again.
     """
     if edited.sites and not before.sites:
         edited = with_hardware_at_named_site(edited)
@@ -57,6 +57,8 @@ def complete_edit(before: Project, edited: Project, shown: ShownProject, start: 
         edited = with_changed_cells_settled(edited)
     if start is not None:
         edited = _keeping_concessions(before, edited, start)
+    elif edited.budget.concessions is not None and (changes_scope(before, edited) or not holds_concessions(edited)):
+        edited = edited.with_concessions(None)
     is_commercial = edited.offer != before.offer or has_shares(edited)
     if is_commercial and shown.assessment is not None:
         edited = after_commercial_edit(edited, shown.project, shown.assessment)

@@ -120,7 +120,9 @@ def test_a_low_budget_gets_the_relaxations_of_expert_mode_on_paper_too() -> None
     result = selectable.result
     assert [choice.estimate.fits for choice in result.choices] == [True, False, False]
     assert result.selected.key == "lossless", "a budget that cannot be met lowers nothing"
-    assert str(result.concessions[0].text) == "Backups: To a provider", "a tile of the page comes first"
+    (way,) = result.concessions
+    assert str(way.text) == "Backups: To a provider, with trade-offs", "a tile of the page comes first"
+    assert "The protection is then “Automatic restart, some data loss”." in str(way.consequence)
     check_selecting_gives_the_shown_price(selectable)
     assert [str(problem.text) for problem in PLAIN_STEPS[1].problems(project, assessment)] == ["Budget: not enough"]
     offer = replace(make_offer(project, assessment, on=DAY), assessed_choices=result)
@@ -225,7 +227,7 @@ def test_a_short_budget_is_told_the_lowest_price_of_its_choice() -> None:
     selectable = choices_for(with_answers(TWELVE, {"budget.net": 20_000}))
     result = selectable.result
     assert str(result.shortfall) == (
-        "“No automatic restart” fits your budget. "
+        "“No automatic restart” fits your budget with trade-offs. "
         "Your choice is about 19,600 EUR over your budget. With smaller reserves, it costs about 38,800 EUR."
     )
     assert [str(note) for note in result.selected.price_notes] == ["From 38,800 with smaller reserves"]
@@ -240,10 +242,10 @@ def test_a_cheaper_backup_leaves_money_for_the_full_servers() -> None:
     unlimited = choices_for(choices_for(TWELVE).projects["takeover"])
     reduced = choices_for(with_answers(unlimited.projects["takeover"], {"budget.net": 32_000}))
     assert str(reduced.result.selected.note) == "Because of your budget: smaller reserves"
-    provider = reduced.result.backups[0]
-    assert provider.estimate.total_net == unlimited.result.backups[0].estimate.total_net
-    assert str(provider.consequence) == "The price includes better equipped servers."
-    assert [choice.note for choice in choices_for(reduced.projects[provider.key]).result.choices[:2]] == [None, None]
+    hosted = choices_for(reduced.projects["backup-hosted"])
+    assert keeps_nodes(reduced.result.selected.design, hosted.result.selected.design)
+    assert hosted.result.upgrade.estimate.total_net == unlimited.result.backups[0].estimate.total_net
+    assert [choice.note for choice in choices_for(hosted.projects["upgrade"]).result.choices[:2]] == [None, None]
 
 
 @pytest.mark.slow

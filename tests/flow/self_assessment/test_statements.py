@@ -8,12 +8,20 @@ from itertools import cycle, permutations, product
 import pytest
 
 from tests.support.days import DAY
-from wizard.documents.offer.plain_language import describe_site_link, minutes_lost_with_site, plain_backup
+from tests.support.deals import Deal
+from tests.support.one_price import check_one_price
+from wizard.documents.offer.plain_language import (
+    describe_greater_room,
+    describe_site_link,
+    minutes_lost_with_site,
+    plain_backup,
+)
 from wizard.flow.guided.steps import new_project
 from wizard.flow.offers import make_offer
 from wizard.flow.project.from_totals import WorkloadTotals, with_totals
 from wizard.flow.project.site_layout import SITE_RPO_PATH, with_main_layout
 from wizard.flow.scenarios.failure_levels import LEVEL_ANSWERS, LEVEL_TITLES, achieved_failure_level
+from wizard.flow.scenarios.purchases import keeps_nodes
 from wizard.flow.self_assessment.result import assess_choices
 from wizard.flow.self_assessment.standby import with_hourly_backups
 from wizard.flow.self_assessment.trade_offs import support_rank
@@ -21,6 +29,7 @@ from wizard.flow.self_assessment.workload import with_staff_size
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.inputs.answers import with_answers
 from wizard.model.values.text import ENGLISH
+from wizard.model.values.units import TIB
 
 pytestmark = pytest.mark.slow
 
@@ -66,6 +75,8 @@ def test_the_statements_agree_with_the_figures(size, layout, percent):
     check_order(selectable.result)
     check_budget_bar(selectable)
     check_backups(selectable)
+    check_one_price(selectable, Deal(project))
+    check_room(selectable.result.choices)
     for choice in selectable.result.choices:
         check_note(choice, selectable.projects[choice.key])
         check_sites(choice, selectable.projects[choice.key], layout)
@@ -88,7 +99,7 @@ def check_budget_bar(selectable):
     selected = result.selected
     assert (result.shortfall is None) == selected.estimate.fits
     for choice in result.choices:
-        assert choice.lowest is None or choice.estimate.budget_net < choice.lowest.estimate.total_net
+        assert choice.lowest is None or choice.lowest.estimate.total_net < choice.estimate.total_net
     if result.shortfall is None:
         return
     shown = [selected.estimate.rounded - selected.estimate.budget_net]
@@ -110,7 +121,15 @@ def check_backups(selectable):
         project = selectable.projects[place.key]
         assert project.configuration is None
         assert sized(project).offer_total_net == place.estimate.total_net
-        assert ("protection" in str(place.consequence)) == (rank(place) != rank(selected))
+        assert keeps_nodes(place.design, selected.design)
+        assert keeps_nodes(selected.design, place.design)
+
+
+def check_room(choices):
+    for choice, other in permutations(choices, 2):
+        own, others = (entry.design.main.design.storage.usable_bytes for entry in (choice, other))
+        if choice.estimate.total_net < other.estimate.total_net and own >= others + TIB / 10:
+            assert describe_greater_room(choice, choices) is not None
 
 
 def check_note(choice, project):

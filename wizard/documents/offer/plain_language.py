@@ -11,7 +11,7 @@ from fractions import Fraction
 from typing import Final, NamedTuple
 
 from wizard.model.inputs.project import Project
-from wizard.model.labels.names import join_texts, unchecked_backup_notice
+from wizard.model.labels.names import join_texts, plain_size, unchecked_backup_notice
 from wizard.model.parts.topology import Topology
 from wizard.model.results.assessment import Assessment
 from wizard.model.results.backup import ProviderLine
@@ -19,6 +19,7 @@ from wizard.model.results.deal_facts import DealFacts, design_facts
 from wizard.model.results.design import Design
 from wizard.model.results.loads import growth_parameters
 from wizard.model.results.location import mbps_between
+from wizard.model.results.pools import Storage
 from wizard.model.results.server_failure import ServerFailure, describe_lost_work
 from wizard.model.results.site_loss import SiteFailover
 from wizard.model.sales.offer import Offer, blocker_notice
@@ -189,6 +190,34 @@ def describe_greater_site_loss(choice: DesignChoice, choices: Iterable[DesignCho
     if any(other.rto_minutes < own.rto_minutes for other in safer):
         return Text("A cheaper choice is running again sooner here, and loses less data.")
     return Text("A cheaper choice loses less data here.") if safer else None
+
+
+def describe_greater_room(choice: DesignChoice, choices: Iterable[DesignChoice]) -> Text | None:
+    """Say why a choice shows more room for data than a dearer one, which nobody would expect."""
+    own = _shown_storage(choice)
+    if own is None:
+        return None
+    dearer = (_shown_storage(other) for other in choices if other.estimate.total_net > choice.estimate.total_net)
+    smaller = [other for other in dearer if other is not None and _shows_less_room(other, own)]
+    if not smaller:
+        return None
+    # This compares the usable shares of the drives without a division, as a storage system may have no raw size.
+    if all(own.usable_bytes * other.raw_bytes > other.usable_bytes * own.raw_bytes for other in smaller):
+        return Text("It has more room because less space goes to copies and reserves.")
+    return Text("It has more room because drives come in fixed sizes.")
+
+
+def _shown_storage(choice: DesignChoice) -> Storage | None:
+    design = choice.design
+    if design is None or not design.has_nodes:
+        return None
+    storage = design.main.design.storage
+    return storage if storage.specified else None
+
+
+def _shows_less_room(storage: Storage, other: Storage) -> bool:
+    looks_equal = plain_size(storage.usable_bytes, is_capacity=True) == plain_size(other.usable_bytes, is_capacity=True)
+    return storage.usable_bytes < other.usable_bytes and not looks_equal
 
 
 def _first_failover(design: Design | None) -> SiteFailover | None:

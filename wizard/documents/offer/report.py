@@ -125,8 +125,8 @@ def _describe_design(source: DocumentSource) -> Iterator[Text]:
 
 def _budget_notes(source: DocumentSource, result: SelfAssessment) -> Iterator[Block]:
     render = source.formatter.render
-    if result.budget_effect is not None:
-        yield Paragraph(render(result.budget_effect), "small")
+    if notes := list(filter(None, (result.budget_effect, result.upgrade_note))):
+        yield Paragraph(" ".join(map(render, notes)), "small")
     if result.shortfall is None:
         return
     texts = []
@@ -234,7 +234,7 @@ def _other_backups(source: DocumentSource) -> Iterator[Block]:
         assert other.design is not None
         backup = plain_backup(other.design)
         price = Text("In all, {price}.", price=other.estimate.price)
-        texts = filter(None, (backup.fire, backup.upload, backup.restore, price, other.consequence))
+        texts = filter(None, (backup.fire, backup.upload, backup.restore, price))
         rows.append(Row((render(backup.place), " ".join(map(render, texts)))))
     if rows:
         yield Heading(2, render(Text("Other places for the backups")), "other-backups", front_matter=True)

@@ -26,6 +26,13 @@ def lacks_concessions(project: Project) -> bool:
     return not holds_concessions(project) and not is_unchanged_since_sent(project)
 
 
+def changes_scope(before: Project, edited: Project) -> bool:
+    """Return whether an edit changes the workload or the sites, and not only how they are protected."""
+    if workload_totals(edited) != workload_totals(before):
+        return True
+    return [(site.role, site.count) for site in edited.sites] != [(site.role, site.count) for site in before.sites]
+
+
 def with_shown_concessions(project: Project, assessment: Assessment) -> Project:
     """Return the project with the trade-offs of its assessment, if it lacks them.
 

@@ -5,10 +5,11 @@ from __future__ import annotations
 from dataclasses import replace
 from decimal import ROUND_CEILING, Decimal
 
-from wizard.flow.results.outcome import budget_gap, lowest_total
+from wizard.flow.results.outcome import lowest_total
 from wizard.flow.scenarios.budget_range import price_with_budget
-from wizard.flow.scenarios.failure_levels import LEVEL_ANSWERS, achieved_failure_level
+from wizard.flow.scenarios.failure_levels import achieved_failure_level
 from wizard.flow.self_assessment.alternatives import Alternative, as_alternative
+from wizard.flow.self_assessment.fitting import refit_with_same_protection
 from wizard.model.inputs.answers import with_answers
 from wizard.model.results.change_pricing import Change, ChangePricer
 from wizard.model.sales.self_assessment import PRICE_DIGITS
@@ -16,18 +17,19 @@ from wizard.model.values.money import round_to_digits
 
 
 def find_lowest(choice: Alternative, pricer: ChangePricer) -> Alternative | None:
-    """Return the cheapest design with a choice's protection; None if the budget's trade-offs save nothing."""
-    if not choice.design.has_nodes or budget_gap(choice.assessment) is None:
+    """Return the design with a choice's protection that fits the budget, or else the cheapest one.
+
+    The result is None if the budget's trade-offs save nothing.
+    """
+    asked = refit_with_same_protection(choice, pricer)
+    if asked is None:
         return None
-    # Where the protection is only assumed, the lowest total would be that of a design with less of it.
+    if asked.fits_budget:
+        return asked
+    total = lowest_total(asked.assessment)
+    if total is None or total >= choice.total_net:
+        return None
     level = achieved_failure_level(choice.design)
-    stated = with_answers(choice.project, LEVEL_ANSWERS[level](choice.project, None))
-    asked: Alternative | None = choice
-    if stated != choice.project:
-        asked = as_alternative(pricer.price(Change.to(stated, choice.key, choice.title)))
-    total = None if asked is None else lowest_total(asked.assessment)
-    if asked is None or total is None or total >= choice.total_net:
-        return None
     lowest = with_budget_for(asked, total, pricer)
     if lowest is None or lowest.total_net >= choice.total_net or achieved_failure_level(lowest.design) != level:
         return None

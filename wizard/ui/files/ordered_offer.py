@@ -26,9 +26,8 @@ def build_ordered_offer(
         project = project_for_report(project)
     lists_topologies = renew or export_needs(order, project.offer.mode, view).topologies
     assessment = services.size(project, today, offered_only=not lists_topologies, shown_only=True)
-    if order.edition != "self-assessment":
-        # The documents state the same surcharges as the window.
-        project = with_shown_concessions(project, assessment)
+    # The documents state the same surcharges as the window.
+    project = with_shown_concessions(project, assessment)
     if not order.explore:
         assessment = replace(assessment, exploration=None)
     elif assessment.exploration is None:

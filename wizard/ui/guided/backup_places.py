@@ -61,7 +61,7 @@ class BackupPlaces(Card):
                 _describe(tile, design, names_place=key == OTHER_PLACE)
                 tile.show_price(tr("chosen"))
             elif key in others:
-                _describe(tile, not_none(others[key].design), other_servers=others[key].consequence)
+                _describe(tile, not_none(others[key].design))
                 difference = others[key].estimate.total_net - result.selected.estimate.total_net
                 tile.show_price(localise(rounded_difference(difference)))
             else:
@@ -74,11 +74,9 @@ class BackupPlaces(Card):
         self.chosen.emit(tile.objectName())
 
 
-def _describe(
-    tile: PricedTile, design: Design, *, names_place: bool = False, other_servers: Text | None = None
-) -> None:
+def _describe(tile: PricedTile, design: Design, *, names_place: bool = False) -> None:
     backup = plain_backup(design)
     place = Text("{text}.", text=backup.place) if names_place else None
-    sentences = (place, backup.fire, backup.upload, backup.restore, other_servers)
+    sentences = (place, backup.fire, backup.upload, backup.restore)
     tile.set_description(localise(join_texts(filter(None, sentences), " ")))
     tile.mark_description(is_warning=not backup.survives_fire)

@@ -1,4 +1,4 @@
-"""The amber row of a self-assessment whose budget is too low."""
+"""The amber row of a self-assessment whose budget is too low, or allows better equipment."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from wizard.ui.widgets.base import create_button, create_label, set_button_text,
 
 
 class BudgetRow(QFrame):
-    """The gap, with a button that raises the budget and one for the first saving that is not a column."""
+    """The gap, with a button that closes it and one for the first saving that is not a column."""
 
     chosen = Signal(str)
 
@@ -40,11 +40,17 @@ class BudgetRow(QFrame):
     def show_result(self, shown: SelectableResult) -> None:
         """Show the gap if there is one, and the buttons that have a design."""
         result = shown.result
-        self.setVisible(result.shortfall is not None)
-        self.verdict.setText(localise(result.shortfall))
+        verdict = result.shortfall or result.upgrade_note
+        self.setVisible(verdict is not None)
+        self.verdict.setText(localise(verdict))
+        can_fit = result.selected.can_fit_budget
+        set_button_text(self.raise_button, tr("Fit to budget") if can_fit else tr("Raise the budget"))
         self.raise_button.setVisible("cheapest" in shown.projects)
-        self.way_button.setVisible(bool(result.concessions))
+        self.way_button.setVisible(bool(result.concessions or result.upgrade))
         show_text(self.details, "")
+        if result.upgrade is not None:
+            self._way_key = result.upgrade.key
+            set_button_text(self.way_button, localise(result.upgrade.text))
         for way in result.concessions:
             self._way_key = way.key
             set_button_text(self.way_button, localise(way.text))

@@ -11,6 +11,7 @@ from PySide6.QtWidgets import QCheckBox, QHBoxLayout, QLabel, QWidget
 from wizard.documents.offer.plain_language import (
     SITE_LINK_TITLE,
     describe_branch_failure,
+    describe_greater_room,
     describe_greater_site_loss,
     describe_site_failure,
     describe_site_link,
@@ -85,7 +86,10 @@ class ChoiceColumns(ColumnTable):
             picture = SmallPicture(has_captions=False, is_plain=True)
             picture.show_design(design, choice.vms)
             gap = 6 if design.per_site or design.rooms else 16  # Further rows need the height.
-            self._add_cell(_PICTURE, number, [picture], top=gap, bottom=gap)
+            widgets: list[QWidget] = [picture]
+            if (reason := describe_greater_room(choice, self._choices)) is not None:
+                widgets.append(_create_line(reason, "caption"))
+            self._add_cell(_PICTURE, number, widgets, top=gap, bottom=gap if reason is None else 4)
             self._add_failures(number, choice, design)
         if (link := describe_site_link(design)) is not None:
             self._add_cell(_LINK, number, [_create_line(link)])
