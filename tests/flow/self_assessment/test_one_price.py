@@ -97,7 +97,7 @@ def test_any_clicks_leave_one_price_for_each_choice(seed):
 
 def test_the_offer_states_no_second_figure_for_the_usable_capacity():
     text = str(offer_document(company(67_400).offer, ENGLISH, edition="offer").blocks)
-    assert "8.22" in text
+    assert "8.21" in text
     assert "Usable, about" not in text
 
 

@@ -193,9 +193,15 @@ def test_a_choice_changes_the_project(customer: Person) -> None:
         customer.click(customer.found(QPushButton, f"choose-{key}"))
         assert show_choices(customer)[:2] == prices[:2]
         assert customer.found(QLabel, "estimated-price").text() == price
-        assert not verdict.isVisible()
-    customer.session.undo()
-    customer.session.undo()
+        assert verdict.isVisible() == (key == "takeover")
+    fit = customer.found(QPushButton, "choose-cheapest")
+    assert fit.text() == "Fit to budget"
+    customer.click(fit)
+    show_choices(customer)
+    assert customer.session.offer_total() <= customer.session.project.budget.net == 34_000
+    assert not verdict.isVisible()
+    for _ in range(3):
+        customer.session.undo()
     assert customer.session.project is before
     show_choices(customer)
     customer.click(customer.found(QPushButton, "choose-cheapest"))
