@@ -16,6 +16,7 @@ from wizard.documents.offer.plain_language import (
     minutes_lost_with_site,
     plain_backup,
 )
+from wizard.flow.configurator.keeping import is_fixed_or_priced
 from wizard.flow.guided.steps import new_project
 from wizard.flow.offers import make_offer
 from wizard.flow.project.from_totals import WorkloadTotals, with_totals
@@ -119,7 +120,7 @@ def check_backups(selectable):
     selected = selectable.result.selected
     for place in selectable.result.backups:
         project = selectable.projects[place.key]
-        assert project.configuration is None
+        assert not is_fixed_or_priced(project)
         assert sized(project).offer_total_net == place.estimate.total_net
         assert keeps_nodes(place.design, selected.design)
         assert keeps_nodes(selected.design, place.design)
