@@ -20,6 +20,7 @@ from tests.support.ui.guided import choose_level, enter_server_count
 from tests.support.ui.person import Person
 from tests.support.ui.waiting import wait_while
 from wizard.app import build_services
+from wizard.flow.configurator.keeping import keeping_design
 from wizard.flow.export.revisions import freeze_revision
 from wizard.flow.guided.steps import StepId, new_project, workload_totals
 from wizard.flow.offer.position_edits import change_terms
@@ -207,6 +208,20 @@ def test_a_choice_changes_the_project(customer: Person) -> None:
     customer.click(customer.found(QPushButton, "choose-cheapest"))
     show_choices(customer)
     assert 34_000 < customer.session.offer_total() <= customer.session.project.budget.net
+
+
+def test_a_new_budget_releases_the_servers_that_a_choice_has_kept(customer: Person) -> None:
+    enter_server_count(customer, 6)
+    customer.fill("budget.net", "33000")
+    customer.wait()
+    session = customer.session
+    session.apply_change(keeping_design(session.project, session.assessment), Text("Choice of design"))
+    customer.wait()
+    reduced = session.offer_total()
+    customer.fill("budget.net", "90000")
+    customer.wait()
+    assert session.project.configuration is None
+    assert session.offer_total() > reduced
 
 
 def test_two_sites_learn_their_link_and_the_standby_site_gets_hourly_backups(customer: Person) -> None:

@@ -4,9 +4,15 @@ from __future__ import annotations
 
 from decimal import Decimal
 
-from wizard.flow.configurator.keeping import keeping_after_sizing, keeping_priced_and_sent, may_have_hardware_to_keep
+from wizard.flow.configurator.keeping import (
+    is_fixed_or_priced,
+    keeping_after_sizing,
+    keeping_priced_and_sent,
+    may_have_hardware_to_keep,
+)
 from wizard.flow.offer.services import has_proposed_services
 from wizard.flow.project.budget import budget_answers, currency_of_budget
+from wizard.flow.project.stored_hardware import without_stored_hardware
 from wizard.model.inputs.answers import with_answers
 from wizard.model.inputs.project import Project
 from wizard.ui.state.session import Session
@@ -26,7 +32,12 @@ def budget_accessor(session: Session) -> ValueAccessor:
         if amount is not None and has_proposed_services(project):
             answers["budget.counts_services"] = True
         edited = with_answers(project, answers)
-        if not may_have_hardware_to_keep(project) or edited.budget.has_amount_of(project.budget):
+        if edited.budget.has_amount_of(project.budget):
+            return edited
+        if session.plain and not is_fixed_or_priced(project):
+            # A backup choice may have kept the servers that the earlier budget allowed.
+            return without_stored_hardware(edited)
+        if not may_have_hardware_to_keep(project):
             return edited
         if session.assessment is not None and session.assessed_project is not None:
             return keeping_priced_and_sent(edited, session.assessed_project, session.assessment)
