@@ -63,7 +63,7 @@ def test_stretch_cluster_states_each_site_and_the_figures_of_its_links() -> None
     link = offer.project.site_links[0]
     assert "Linz" in rows
     assert "Space" not in rows
-    assert f"You stated {link.gbps} Gbit/s and a round-trip latency of" in rows["Link Graz – Vienna"][0]
+    assert f"You stated {link.gbps} Gbit/s. We assume a round-trip latency of" in rows["Link Graz – Vienna"][0]
 
 
 def test_rack_failure_needs_several_racks() -> None:

@@ -164,7 +164,7 @@ def test_prerequisites_have_their_values() -> None:
     assert [tuple(map(with_plain_spaces, row.cells)) for table in tables for row in table.rows] == [
         ("Space", "14 rack units"),
         ("Power and cooling", "Up to 3,400 W (7,170 BTU/h), typically 2,100 W"),
-        ("Link Vienna – Graz", "You stated 25 Gbit/s and a round-trip latency of 1.2 ms."),
+        ("Link Vienna – Graz", "You stated 25 Gbit/s. We assume a round-trip latency of 1.2 ms."),
         ("Witness", "A machine outside the cluster, which decides which server takes over"),
     ]
 
