@@ -27,6 +27,7 @@ def test_a_returned_form_opens_on_workload_with_its_open_questions(open_window, 
     person.qtbot.waitUntil(lambda: bool(person.session.project.workload.groups), timeout=30_000)
     person.wait()
     assert (person.session.path, person.session.plain, person.session.dirty) == (None, False, True)
+    assert person.window.view.stack.currentWidget().verticalScrollBar().value() == 0
     words = person.words()
     assert "From the questionnaire of Example Ltd." in words
     assert "“a lot”; not understood, so we assume: hardly, or not at all" in words

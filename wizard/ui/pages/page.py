@@ -78,6 +78,11 @@ class Page(ScrollPage):
         """The control that gets the focus when the page opens; by default the first input."""
         return None
 
+    @property
+    def starts_with_questions(self) -> bool:
+        """Whether the page opens at its list of open questions, instead of at the first field with a problem."""
+        return False
+
     def create_cards(self) -> Iterator[QWidget]:
         """Yield the page's cards from top to bottom."""
         raise NotImplementedError

@@ -13,7 +13,7 @@ from wizard.flow.guided.steps import StepId, workload_totals
 from wizard.flow.inventory.vm_search import VmSearch
 from wizard.flow.project.from_totals import find_average_groups
 from wizard.flow.project.given_hardware import with_hardware_instead_of_totals
-from wizard.flow.questionnaire.open_answers import describe_origin
+from wizard.flow.questionnaire.open_answers import describe_origin, has_open_doubts
 from wizard.model.values.text import Text
 from wizard.ui.guided.open_questions import OpenQuestionsCard
 from wizard.ui.inventory.guest_columns import default_guest_group, guest_columns
@@ -107,8 +107,14 @@ class WorkloadPage(Page):
         session.replaced.connect(self._on_replaced)
 
     @property
+    def starts_with_questions(self) -> bool:
+        return has_open_doubts(self.session.project)
+
+    @property
     def initial_focus(self) -> QWidget | None:
-        """The table, or its empty last row."""
+        """The questions about a customer's answers; otherwise the table, or its empty last row."""
+        if self.starts_with_questions:
+            return self.questions
         if not self.list_section.is_open:
             return None
         return self.table.view if self.session.project.workload.groups else self.new_row
