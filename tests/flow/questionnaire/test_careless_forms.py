@@ -102,6 +102,10 @@ def test_answers_about_a_second_site_ask_for_the_layout_until_it_is_chosen():
     ("answers", "disk", "words"),
     [
         ({"disk": "4000"}, 4000 * GIB, "“4000” is implausible in TB, so we read it in GB and use 3.91 TB"),
+        ({"disk": "about 4000"}, 4000 * GIB, "“about 4000” is implausible in TB"),
+        ({"when": "2027-04-01"}, 1200 * GIB, "“2027-04-01”; not understood, and not used"),
+        ({"help": "next day"}, 1200 * GIB, "so we assume: as the design standard proposes"),
+        ({"disk": "800 gigs", "growth": "?"}, 800 * GIB, "“?”"),
         ({"disk": "4000 TB"}, 4000 * TIB, "“4000 TB” is unusual; we use"),
         ({"disk": "500"}, 500 * TIB, "“500” is unusual; we use 500 TB"),
         ({"disk": "2027-05-02"}, 1200 * GIB, "a date; the customer probably typed “2-5” or “2.5”; it is not used"),
@@ -122,6 +126,7 @@ def test_an_implausible_answer_is_an_open_question_that_names_the_value(answers,
         ("line", "ca. 0,5 Gbit/s", "backup.offsite_mbps", 500, "500 Mbit/s"),
         ("years", "4", "budget.subscription_years", 4, "4 years"),
         ("years", "6 Jahre", "workload.years", 6, "6 years"),
+        ("years", "48 months", "workload.years", 4, "4 years"),
         ("years", "6", "budget.subscription_years", 5, "6 years"),
         ("growth", "15", "workload.growth_percent_per_year", 15, "15 % a year"),
         ("retention", "10 years", "backup.keep.monthly", 120, "10 years"),
@@ -146,7 +151,7 @@ def test_a_typed_figure_counts_and_is_quoted(question, typed, path, value, words
 @pytest.mark.parametrize(
     ("question", "typed"),
     [("retention", "6"), ("growth", "-10 %"), ("growth", "2 % a month"), ("line", "100/40"), ("line", "250 down"),
-     ("years", "99"), ("line", "0")],
+     ("years", "99"), ("line", "0"), ("line", "16.000"), ("network", "Switch ist von 2012")],
 )  # fmt: skip
 def test_a_figure_with_several_meanings_or_beyond_a_limit_stays_open(question, typed):
     assert f"“{typed}”; not understood" in questions(answered({"guests": "5", question: typed}))

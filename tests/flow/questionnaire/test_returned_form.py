@@ -73,7 +73,7 @@ def test_each_doubt_is_quoted_with_what_was_assumed(careless):
     )
     assert notes(open_notes(careless)) == [
         "How fast is the link between the two sites? 1,000 Mbit/s, "
-        "which does not suit two sites that take over by themselves",
+        "which does not suit two sites that take over by themselves; the design cannot meet both answers",
         "How many virtual servers are there? “About 12”; read as 12",
         "What is your budget? “40-50k”; not understood, so we assume: no limit",
         "How fast are your IT needs growing? “10-15 %”; not understood, so we assume: hardly, or not at all",

@@ -43,12 +43,15 @@ _ASSUMPTIONS: Final = {
     "site-line": Text("as fast as the design needs"),
     "line": Text("as fast as the design needs"),
     "backups": Text("as the design standard proposes"),
+    "help": Text("as the design standard proposes"),
     "budget": Text("no limit"),
 }
 _USES: Final = {
     "read-as": Text("{quote}; read as {value}"),
     "unusual": Text("{quote} is unusual; we use {value}"),
-    "conflict": Text("{value}, which does not suit two sites that take over by themselves"),
+    "conflict": Text(
+        "{value}, which does not suit two sites that take over by themselves; the design cannot meet both answers"
+    ),
     "estimated": Text("the list does not say; we assume {value} for each"),
     "overruled": Text("{quote}; not used, because a list or a count is more exact"),
     "not-used": Text("{quote}; not used, because it does not apply with the other answers"),

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from typing import TypeVar
+from typing import Final, TypeVar
 
 from pydantic import ValidationError
 
@@ -20,6 +20,8 @@ from wizard.model.values.faults import InputFault
 from wizard.persistence.languages import language
 
 _Value = TypeVar("_Value")
+_DEADLINE: Final = "when"
+"""The only question to which a date is an answer."""
 
 
 class FormReading:
@@ -41,7 +43,7 @@ class FormReading:
     def doubt(self, question: str, kind: DoubtKind, reading: object = "") -> None:
         """Note a doubt. It replaces the earlier notes on the same answer."""
         self.settle(question)
-        if kind == "not-understood" and is_date(self.words(question)):
+        if kind == "not-understood" and is_date(self.words(question)) and question != _DEADLINE:
             kind = "date"
         doubt = DoubtfulAnswer(question=question, kind=kind, words=self.words(question), reading=str(reading))
         self.doubts[question, kind] = doubt

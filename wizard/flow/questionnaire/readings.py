@@ -27,6 +27,7 @@ _THOUSAND_EUROS: Final = re.compile(r"(?<=\d) ?T(?:€|EUR)", re.IGNORECASE)
 _OTHER_BASIS: Final = re.compile(r"million|\d ?t\b|grand|month|monat|year|jahr|gross|brutto|in[ck]l", re.IGNORECASE)
 """Words after which the figure alone is not the net budget, as in “900 a month” or “60,000 including VAT”."""
 _DATE: Final = re.compile(r"\d{4}-\d\d-\d\d(?:T[\d:]+)?")
+_GIGS: Final = re.compile(r"(?<=\d) ?gig(?:s|a)?\b", re.IGNORECASE)
 _YES: Final = ("yes", "ja")
 MAX_FIELD_LENGTH: Final = 200
 
@@ -85,7 +86,7 @@ def read_size(cell: Cell) -> Reading[int]:
     """Return bytes. As in the self-assessment, a number without a unit is in TB, and TB are binary."""
     if (number := _number(cell)) is not None:
         return Reading(ceil_exact(number * TIB) if number > 0 else None, is_plain=True)
-    words = cell_as_text(cell).strip()[:MAX_FIELD_LENGTH]
+    words = _GIGS.sub(" GB", cell_as_text(cell).strip()[:MAX_FIELD_LENGTH])
     exact = parse_size_input(words, binary=True, default_unit="TB")
     sizes = exact or parse_size_input(without_remarks(words), binary=True, default_unit="TB")
     # Of 1.500 TB, the smaller reading is the likely one.

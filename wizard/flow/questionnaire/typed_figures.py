@@ -23,6 +23,8 @@ _OTHER_MEANING: Final = re.compile(r"[-−]\s*$|declin|shrink|schrumpf|rückgang
 _MONTHLY: Final = re.compile(r"mon(?:th|at)", re.IGNORECASE)
 _NEEDS_UNIT: Final = ("min", "days")
 """A bare figure for a period could be minutes, days or years."""
+_MAX_HEDGE_WORDS: Final = 2
+"""A figure without a unit counts after “about” or “at least”, but not at the end of a sentence."""
 _PERCENT: Final = 100
 _MEGABITS_PER_GIGABIT: Final = 1000
 _MONTHS_PER_YEAR: Final = 12
@@ -49,9 +51,13 @@ def read_figure(cell: Cell, question: SurveyQuestion) -> Decimal | None:
         return None
     if match["unit"]:
         figures = parse_quantities(f"{match['number']} {match['unit']}", question.unit)
+    elif question.unit in _NEEDS_UNIT or len(match["before"].split()) > _MAX_HEDGE_WORDS:
+        return None
     else:
         figures = tuple(_bare_figure(number, question) for number in parse_numbers(match["number"]))
-    if not figures or (question.unit in _NEEDS_UNIT and not match["unit"]):
+    # Such a figure is probably in kbit/s, as in “DSL 16000”.
+    is_too_fast = bool(figures) and question.unit == "Mbit/s" and figures[0] > _largest(question, question.key)
+    if not figures or (is_too_fast and not match["unit"]):
         return None
     figure = figures[0]
     if question.unit in ("years", "days"):

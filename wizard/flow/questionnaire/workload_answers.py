@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Sequence
 from fractions import Fraction
 from typing import Final, get_args
@@ -18,11 +19,11 @@ from wizard.flow.self_assessment.workload import with_staff_size
 from wizard.model.imported.column_meanings import cell_as_text
 from wizard.model.imported.vm_proposals import included_vms
 from wizard.model.inputs.stored_inventory import Figure, SourceVm, StoredInventory
-from wizard.model.values.numerals import parse_numbers
 from wizard.model.values.units import GIB, ceil_exact, parse_size
 from wizard.persistence.rulebook import bundled_rulebook
 
 _PERCENT: Final = 100
+_STATED_UNIT: Final = re.compile(r"\d ?(?:[mgtp]i?b|gig|tera)", re.IGNORECASE)
 
 
 def with_form_estimates(stored: StoredInventory, form: ReturnedForm) -> StoredInventory:
@@ -57,7 +58,7 @@ def _likely_total(form: ReturnedForm, guests: int) -> int | None:
     """Return the form's total of data [bytes]. A bare figure that is far too large in TB was meant in GB."""
     cell = form.cells.get("disk", "")
     total = read_size(cell).value
-    if total is None or not guests or not parse_numbers(cell_as_text(cell)):
+    if total is None or not guests or _STATED_UNIT.search(cell_as_text(cell)):
         return total
     likelier = likelier_total("disk", total, guests, bundled_rulebook())
     return total if likelier is None else min(total, likelier)

@@ -70,7 +70,7 @@ def _unit_spellings(factor: int | Fraction, *spellings: str) -> dict[str, Fracti
 
 
 _MINUTE_FACTORS = (
-    _unit_spellings(1, "minutes", "minute", "minuten", "min.", "min", "m")
+    _unit_spellings(1, "minutes", "minute", "minuten", "mins", "min.", "min", "m")
     | _unit_spellings(60, "hours", "hour", "stunden", "stunde", "std.", "std", "h")
     | _unit_spellings(24 * 60, "days", "day", "tage", "tag", "d")
 )
@@ -85,7 +85,7 @@ _KILOMETRE_FACTORS = (
     | _unit_spellings(Fraction(1, 1000), "metres", "meters", "meter", "m")
     | _unit_spellings(Fraction("1.609344"), "miles", "mile")
 )
-_MEGABIT_FACTORS = _unit_spellings(1, "mbps") | _unit_spellings(1000, "gbps", "gbe")
+_MEGABIT_FACTORS = _unit_spellings(1, "mbps") | _unit_spellings(1000, "gbps", "gbe", "gig")
 """The spellings that ``split_rate_unit`` leaves open; in a field for bits, “MBPS” means bits."""
 _UNIT_SUFFIXES: Mapping[str, Mapping[str, Fraction]] = {
     "%": _unit_spellings(1, "%", "percent", "prozent"),
@@ -94,7 +94,8 @@ _UNIT_SUFFIXES: Mapping[str, Mapping[str, Fraction]] = {
     "h": {suffix: factor / 60 for suffix, factor in _MINUTE_FACTORS.items()},
     "days": _DAY_FACTORS,
     "km": _KILOMETRE_FACTORS,
-    "years": _unit_spellings(1, "years", "year", "jahre", "jahren", "jahr", "yrs", "a"),
+    "years": _unit_spellings(1, "years", "year", "jahre", "jahren", "jahr", "yrs", "a")
+    | _unit_spellings(Fraction(1, 12), "months", "monate"),
     "Mbit/s": _MEGABIT_FACTORS,
     "Gbit/s": {suffix: factor / 1000 for suffix, factor in _MEGABIT_FACTORS.items()},
     "vCPU": _unit_spellings(1, "vcpus", "vcpu", "cpus", "cpu", "cores", "core", "kerne", "kern"),
