@@ -67,6 +67,14 @@ def test_each_mistake_yields_exactly_one_difference(mistake, title, tmp_path):
     ] == [title]
 
 
+def test_something_that_is_missing_reads_found_none(tmp_path):
+    project, offer = example_with_offer()
+    files = simulate_cluster_output(offer.design)
+    files["resources"][0].update(level="")
+    (difference,) = compare_as_built(project, write_cluster_output(files, tmp_path), SIZER, DAY).differences
+    assert str(difference.found) == "none"
+
+
 def test_later_file_takes_precedence_and_the_report_states_it(tmp_path):
     project, offer = example_with_offer()
     files = simulate_cluster_output(offer.design)

@@ -28,7 +28,7 @@ from wizard.model.values.rulebook import Rulebook
 from wizard.model.values.text import Text
 
 _PLUGINS = {"zfs": "zfspool", "lvm-thin": "lvmthin", "single-disk": "zfspool", "single-lvm": "lvmthin"}
-_NONE_FOUND = Text("none found")
+_NONE_FOUND = Text("none")
 
 
 def compare_cluster(sized: Design, level: str | None, cluster: Cluster, rules: Rulebook) -> tuple[ComparisonPoint, ...]:
