@@ -1,7 +1,7 @@
 """Runbook procedures for later operation: new VMs, updates, drive replacement and a complete shutdown.
 
-Sources: Proxmox VE Administration Guide, "Node Maintenance", "Changing a failed device", "Replace OSDs" and "Shutdown
-Proxmox VE + Ceph HCI Cluster".
+Sources: Proxmox VE Administration Guide, "Node Maintenance", "Disarming HA for Cluster Maintenance", "Changing a
+failed device", "Replace OSDs" and "Shutdown Proxmox VE + Ceph HCI Cluster".
 """
 
 from __future__ import annotations
@@ -95,6 +95,10 @@ def _runs_ceph(clusters: Sequence[Installation]) -> bool:
     return any(cluster.monitors for cluster in clusters)
 
 
+def _has_ha(clusters: Sequence[Installation]) -> bool:
+    return any(guest.ha for cluster in clusters for guest in cluster.guests)
+
+
 def _update_tasks(clusters: Sequence[Installation]) -> Iterator[Text]:
     is_clustered = any(len(cluster.nodes) > 1 for cluster in clusters)
     if is_clustered:
@@ -125,6 +129,11 @@ def _drive_tasks(clusters: Sequence[Installation], plan: HandoverPlan) -> Iterat
 def _power_off_tasks(clusters: Sequence[Installation]) -> Iterator[Text]:
     """Yield the order in which everything is shut down."""
     yield Text("Note which VMs are running, and shut them all down first; HA then keeps them off.")
+    if _has_ha(clusters):
+        yield Text(
+            "In each cluster with HA, run “ha-manager crm-command disarm-ha freeze”, and wait until “ha-manager "
+            "status” shows “disarmed”. Otherwise, the last nodes reset themselves when they lose quorum."
+        )
     if _runs_ceph(clusters):
         yield Text("Ceph: run “ceph osd set noout”, and power off the nodes with a monitor last.")
     yield Text("Power off the nodes, then any backup server, QDevice and storage system, and the switches last.")
@@ -135,4 +144,6 @@ def _shutdown_tasks(clusters: Sequence[Installation]) -> Iterator[Text]:
     yield Text("Power on in the reverse order, and wait until every node and storage is online.")
     if _runs_ceph(clusters):
         yield Text("Ceph: run “ceph osd unset noout”, and wait for HEALTH_OK.")
-    yield Text("Start the VMs that were running.")
+    if _has_ha(clusters):
+        yield Text("Run “ha-manager crm-command arm-ha”, and wait until “ha-manager status” shows “fencing armed”.")
+    yield Text("Start the VMs that were running, and check that they run.")

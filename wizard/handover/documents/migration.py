@@ -46,6 +46,7 @@ _CUT_OVER = (
 _FIRST_START = (
     Text("Turn on the option QEMU Guest Agent, start the VM, and restore its addresses."),
     Text("Install the guest agent: without it, backups do not freeze the file systems."),
+    Text("Eject every ISO image: with one on “local”, the VM can neither migrate nor restart on another node."),
     Text("Have the application tested."),
 )
 _ROLLBACK = Text(
@@ -199,7 +200,7 @@ def _protection_step(cluster: Installation) -> RunbookStep:
         expected = Text("{told} HA shows no errors and no rule conflicts.", told=expected)
         checks.append(run_on(first, "ha-manager status", "ha-manager rules config"))
     if any(len(guest.nodes) > 1 for guest in guests):
-        expected = Text("{told} Every replication job has run and is OK.", told=expected)
+        expected = Text("{told} Every replication job is OK and has a time under LastSync.", told=expected)
         checks.append(run_on(cluster.nodes, "pvesr status"))
     return RunbookStep(Text("{name}: protect the VMs", name=cluster.name), actions, expected, checks)
 

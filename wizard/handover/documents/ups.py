@@ -32,8 +32,8 @@ _SET_UP = Text(
     "again."
 )
 _SCRIPT = Text(
-    "The script power-cut stops all VMs, sets Ceph’s noout, and powers off the nodes. At the next start, it unsets "
-    "noout and starts these VMs again, which HA would otherwise keep off. It runs only while this node is up."
+    "The script power-cut stops all VMs, disarms HA, sets Ceph’s noout, and powers off the nodes. At the next start, "
+    "it undoes all this, and names any VM that does not start. It runs only while this node is up."
 )
 _SCRIPT_COMMANDS = (
     f"install -m 755 {HANDOVER_DIR}/power-cut /usr/local/sbin/ && apt install nut",
