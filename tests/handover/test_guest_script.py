@@ -2,80 +2,14 @@
 
 import csv
 import io
-import os
-import subprocess
 import sys
-from functools import cache
-from pathlib import Path
 
 import pytest
 
-from tests.support.handover.designs import cached_plan
-from tests.support.handover.migration import ARCHIVE, DC1, DC2, DC3, DONGLE, ERP, OLD_COPY, WEB, imported_plan
-from tests.support.heavy_tools import need_tool
-from wizard.handover.documents.folder import handover_text_files
-from wizard.persistence.languages import language
+from tests.support.handover.migration import ARCHIVE, DC1, DC2, DC3, DONGLE, ERP, OLD_COPY, WEB
+from tests.support.handover.mock_cluster import MockCluster, files_of
 
 pytestmark = [pytest.mark.slow, pytest.mark.posix, pytest.mark.skipif(sys.platform != "linux", reason="needs Linux")]
-
-
-@cache
-def files_of(design, code):
-    return handover_text_files(cached_plan(design) if design else imported_plan(), language(code))
-
-
-class MockCluster:
-    """The first cluster of a design, at first without VMs."""
-
-    def __init__(self, root, design=None, code="en"):
-        self.root = root
-        self.cluster = (cached_plan(design) if design else imported_plan()).installations[0]
-        self.guests = {guest.id: guest for guest in (*self.cluster.guests, *filter(None, [self.cluster.manager]))}
-        for kind in ("guests", "running", "onboot", "pools", "jobs", "ha", "rules"):
-            (root / "state" / kind).mkdir(parents=True)
-        for name in ("guests.sh", "guests.csv"):
-            (root / name).write_text(files_of(design, code)[f"clusters/{self.cluster.name}/{name}"], encoding="utf-8")
-
-    def migrate(self, *ids, node=None, running=True):
-        for guest in map(self.guests.get, ids):
-            kind = "qemu" if guest.group.kind == "vm" else "lxc"
-            (self.root / f"state/guests/{guest.id}").write_text(
-                f"{kind} {node or guest.nodes[0].name}\n", encoding="utf-8"
-            )
-            if running and not guest.stays_off:
-                (self.root / f"state/running/{guest.id}").touch()
-
-    def run(self, *arguments, broken=""):
-        """Run the script and return its exit status; ``output`` and ``changes`` are those of this run."""
-        calls = self.root / "calls"
-        calls.write_text("", encoding="utf-8")
-        variables = {"STATE": self.root / "state", "CALLS": calls, "BROKEN": broken, "PYTHON": sys.executable}
-        command = ['source "$0"; bash "$@"', Path(__file__).with_name("mock_cluster.sh"), self.root / "guests.sh"]
-        result = subprocess.run(
-            [need_tool("bash"), "-c", *command, *map(str, arguments)],
-            env={"PATH": os.environ["PATH"], **variables},
-            capture_output=True,
-            encoding="utf-8",
-            timeout=60,
-            check=False,
-        )
-        assert bool(result.returncode) == bool(result.stderr), result.stderr
-        self.output = result.stdout + result.stderr
-        self.changes = calls.read_text(encoding="utf-8").splitlines()
-        return result.returncode
-
-    @property
-    def state(self):
-        paths = (self.root / "state").glob("*/*")
-        return {f"{path.parent.name}/{path.name}": path.read_text(encoding="utf-8").strip() for path in paths}
-
-    def names(self, kind):
-        return sorted(key.partition("/")[2] for key in self.state if key.startswith(f"{kind}/"))
-
-    def rules_of(self, guest_id, kind):
-        """Return the nodes and resources of a VM's rules."""
-        rules = (text.split() for key, text in self.state.items() if key.startswith("rules/"))
-        return [(nodes, members) for of, nodes, members in rules if of == kind and f":{guest_id}" in members]
 
 
 @pytest.fixture
