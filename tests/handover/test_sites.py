@@ -9,6 +9,7 @@ import pytest
 from tests.support.handover.designs import size_and_offer
 from tests.support.handover.site_designs import PROJECTS, files, plan
 from tests.support.heavy_tools import need_tool
+from tests.support.paths import ROOT
 from wizard.flow.installation.plan import build_handover_plan
 from wizard.flow.sizing import bundled_sizer
 from wizard.handover.documents.folder import handover_text_files
@@ -106,6 +107,7 @@ def test_an_extension_keeps_the_running_replication():
 @pytest.mark.parametrize("name", METHODS)
 def test_the_scripts_pass_shellcheck(name, tmp_path):
     scripts = {path.replace("/", "-"): text for path, text in files(name).items() if text.startswith("#!/bin/")}
+    scripts["power-cut"] = (ROOT / "templates/handover/power-cut").read_text(encoding="utf-8")
     assert {"make-iso", "free-drives", "clusters-pve-s1-guests.sh", "clusters-pve-s1-standby.sh"} <= set(scripts)
     for path, text in scripts.items():
         (tmp_path / path).write_text(text, encoding="utf-8", newline="\n")
