@@ -266,6 +266,27 @@ def test_a_repeated_action_starts_a_vm_that_did_not_start(sites, action):
     assert (sites.run(action), site in sites.running()) == ("", True)
 
 
+@pytest.mark.parametrize("in_ha", [False, True])
+@pytest.mark.parametrize(("kind", "tool", "drive"), [("vm", "qm", "scsi0"), ("ct", "pct", "rootfs")])
+def test_a_failed_task_is_reported_although_its_call_succeeds(empty, kind, tool, drive, in_ha):
+    sites = empty
+    sites.add_guest(100, f"{drive}: {DISK}", kind=kind)
+    assert sites.replicate() == ""
+    if in_ha:
+        sites.add_to_ha()
+    sites.fail_tasks(f"source {tool} shutdown")
+    errors = sites.run("stop", WAIT_SECONDS="9")
+    assert ("100: does not shut down" in errors, "timed out" in errors, sites.running()) == (True, False, ["source"])
+    sites.fail_tasks(f"(standby|source) {tool} start")
+    sites.stop()
+    assert ("100: does not start" in sites.run("start"), sites.running()) == (True, [])
+    sites.fail_tasks(f"source {tool} start")
+    assert (sites.run("start"), sites.running()) == ("", ["standby"])
+    assert ("100: does not start" in sites.run("move-back"), sites.running()) == (True, [])
+    sites.fail_tasks()
+    assert (sites.run("move-back"), sites.running()) == ("", ["source"])
+
+
 def test_a_vm_that_runs_at_the_source_is_never_started_here(sites):
     sites.take_over()
     sites.command("standby", "qm", "stop", 100)

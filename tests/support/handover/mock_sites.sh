@@ -2,6 +2,8 @@
 # Mock commands for two sites; each is a link to this file. A site's state is a folder below $ROOT, and ssh switches
 # to the source's. Output and errors follow qemu-server, pve-container, pve-storage, pve-zsync and OpenZFS.
 # rbd is not mocked. A file $ROOT/faults holds patterns of calls that fail; "hook" runs before each call.
+# A call that matches a pattern in $ROOT/failing-tasks succeeds, but its task has no effect. A guest with the file ha-ID
+# is in HA, which only queues a request there. It takes one step at each call of "ha-manager status".
 program=${0##*/} site=$ROOT/$SITE
 call="$SITE $program $*"
 die() { echo "$*" >&2; exit 255; }
@@ -25,6 +27,12 @@ guest() {
   [[ -f $config ]] || die "Configuration file 'nodes/$NODE/$1/$3.conf' does not exist"
   lock=$(sed -n '/^\[/q; s/^lock: //p' "$config")
   [[ -z $lock || $2 == status || $2 == unlock ]] || die "VM is locked ($lock)"
+  if [[ $2 =~ ^(start|stop|shutdown)$ ]]; then
+    local task=$2
+    [[ ! -s $ROOT/failing-tasks ]] || ! grep -qEf "$ROOT/failing-tasks" <<<"$call" || task=failed
+    [[ ! -e $site/ha-$3 ]] || { echo "0 $2 $task" >"$site/ha-$3"; return; }
+    [[ $task != failed ]] || return 0
+  fi
   case $2 in
   status) [[ -e $running ]] && echo "status: running" || echo "status: stopped" ;;
   start) [[ ! -e $running ]] || die "VM $3 already running"; touch "$running" ;;
@@ -33,6 +41,29 @@ guest() {
   unlock) [[ -n $lock || $1 != lxc ]] || die "no lock found trying to remove any lock"; sed -i /^lock/d "$config" ;;
   destroy) [[ ! -e $running ]] || die "VM $3 is running - destroy failed"; rm "$config" ;;
   esac
+}
+
+ha-manager() {
+  local file id step request task state kind
+  for file in "$site"/ha-*; do
+    [[ -e $file ]] || continue
+    id=${file##*-} kind=vm
+    [[ ! -e $site/local/lxc/$id.conf ]] || kind=ct
+    read -r step request task <"$file"
+    if [[ $step == 2 ]]; then
+      request=''
+      : >"$file"
+      case $task in
+      start) touch "$site/running-$id" ;;
+      stop | shutdown) rm -f "$site/running-$id" ;;
+      esac
+    fi
+    [[ -e $site/running-$id ]] && state=started || state=stopped
+    [[ -z $request ]] || echo "$((step + 1)) $request $task" >"$file"
+    [[ -z $request || $step == 0 ]] || state=request_stop
+    [[ $request != start ]] || state=starting
+    echo "service $kind:$id ($NODE, $state)"
+  done
 }
 
 qm() { guest qemu-server "$@"; }

@@ -13,7 +13,7 @@ import pytest
 from tests.support.heavy_tools import need_tool
 
 NODE = "pve-s2-01"
-_MOCKS = ("hostname", "ssh", "qm", "pct", "qmrestore", "pvesh", "pvesm", "vzdump", "zfs", "pve-zsync")
+_MOCKS = ("hostname", "ssh", "qm", "pct", "qmrestore", "pvesh", "pvesm", "vzdump", "zfs", "pve-zsync", "ha-manager")
 _BACKUP_STORAGES = "pbs: from-pve-s1.pbs1\n\tdatastore one\n\npbs: back-pve-s2.pbs2\n\tdatastore two\n"
 
 
@@ -104,6 +104,18 @@ class TwoSites:
     def inject(self, *patterns):
         """Make the calls fail that match a pattern such as ``source qm start``; without one, none."""
         (self.root / "faults").write_text("".join(f"^{pattern}\n" for pattern in patterns), encoding="utf-8")
+
+    def fail_tasks(self, *patterns):
+        """Make the tasks fail whose calls match a pattern. The calls themselves succeed."""
+        (self.root / "failing-tasks").write_text("".join(f"^{pattern}\n" for pattern in patterns), encoding="utf-8")
+
+    def add_to_ha(self, id=100):
+        """Let HA manage a guest at both sites. The script's pauses take no time, because they do not drive the mock."""
+        for site in ("source", "standby"):
+            (self.root / site / f"ha-{id}").touch()
+        (self.root / "bin/sleep").write_text('#!/bin/sh\n[ "$1" = 2 ] || /bin/sleep "$1"\n', encoding="utf-8")
+        (self.root / "bin/sleep").chmod(0o755)
+        self.environment["WAIT_SECONDS"] = "1800"
 
     def hook(self, code):
         """Run shell code before each mock command, which is described in ``$call``."""
