@@ -58,12 +58,14 @@ def test_only_the_vms_that_were_running_start_again_and_only_once(tmp_path, in_h
     cluster = PowerCut(tmp_path, in_ha)
     assert (cluster.act("up"), cluster.changes) == (0, [])
     cluster.act("down")
-    assert (cluster.act("up", STORAGE="inactive"), cluster.changes) == (1, [])
+    arming = ["ha-manager crm-command arm-ha"] * in_ha
+    assert (cluster.act("up", STORAGE="inactive"), cluster.changes) == (1, arming)
     assert "waiting for the storage" in cluster.output
+    assert "a storage is offline: guests;" in cluster.output
     assert cluster.act("up") == 0
     assert cluster.changes == [
+        *arming,
         "ceph osd unset noout",
-        *["ha-manager crm-command arm-ha"] * in_ha,
         "pvesh create /nodes/pve-02/qemu/100/status/start",
         "pvesh create /nodes/pve-02/lxc/101/status/start",
     ]
