@@ -63,6 +63,8 @@ def test_a_container_that_arrives_but_does_not_start_has_failed(tmp_path, in_ha)
         ("qemu", "ide2", "local:iso/virtio win.iso,media=cdrom", f"Eject it: qm set {ERP} --ide2 none,media=cdrom"),
         ("qemu", "scsi1", "local:100/vm-100-disk-1.qcow2,size=8G", "Move it to the VMs' ZFS storage"),
         ("qemu", "scsi1", "guests:vm-100-disk-1,replicate=0", "Skip replication"),
+        ("qemu", "hostpci0", "0000:01:00.0,pcie=1", "Use a resource mapping"),
+        ("qemu", "cicustom", "user=local:snippets/user.yml", "Move that snippet"),
         ("lxc", "mp0", "/srv/data,mp=/data", "mp0 (/srv/data) has no replica"),
     ],
 )
@@ -91,10 +93,27 @@ def test_without_replication_only_shared_storage_protects_a_vm(tmp_path, volume,
     assert (mock.run(100), "Move it to shared storage" in mock.output) == (status, bool(status))
 
 
-@pytest.mark.parametrize(("name", "state"), [(f"hastate/{ERP}", "error"), (f"ha/vm:{ERP}", "disabled")])
-def test_a_vm_that_ha_has_given_up_is_not_ok(tmp_path, name, state):
+@pytest.mark.parametrize(
+    ("name", "state", "words"),
+    [
+        (f"hastate/{ERP}", "error", "in the state error"),
+        (f"ha/vm:{ERP}", "disabled", "in the state disabled"),
+        ("fencing", "disarmed", "HA is disarmed"),
+        (f"jobs/{ERP}-0", "pve-02 disabled", f"job {ERP}-0 is disabled"),
+    ],
+)
+def test_a_vm_whose_protection_is_switched_off_is_not_ok(tmp_path, name, state, words):
     mock = MockCluster(tmp_path)
     mock.migrate(ERP)
     assert mock.run(ERP) == 0
     mock.write(name, state)
-    assert (mock.run(ERP), f"in the state {state}" in mock.output) == (1, True)
+    assert (mock.run(ERP), words in mock.output) == (1, True)
+
+
+def test_a_vm_that_ha_moves_home_in_the_meantime_has_not_failed(tmp_path):
+    mock, _ = away_from_home(tmp_path, "qemu", "vm", in_ha=True)
+    home, other = (node.name for node in mock.guests[WEB].nodes)
+    mock.migrate(WEB, node=other)
+    mock.write(f"ha/vm:{WEB}")
+    mock.write(f"queue/{WEB}", f"10 migrate {home}")
+    assert (mock.run("home"), len(mock.changes)) == (0, 1)

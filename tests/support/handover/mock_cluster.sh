@@ -24,7 +24,7 @@ mock_list() {
     [[ -e $STATE/pools/$file ]] && read -r pool <"$STATE/pools/$file"
     case $1 in
     guests) echo "$separator{\"vmid\":$file,\"type\":\"$a\",\"node\":\"$b\",\"name\":\"x\",\"status\":\"$(mock_status "$file")\"$(mock_hastate "$file")${pool:+,\"pool\":\"$pool\"}}" ;;
-    jobs) echo "$separator{\"id\":\"$file\",\"target\":\"$a\"}" ;;
+    jobs) echo "$separator{\"id\":\"$file\",\"target\":\"$a\"${b:+,\"disable\":1}}" ;;
     ha) echo "$separator{\"sid\":\"$file\",\"state\":\"${a:-started}\"}" ;;
     rules) echo "$separator{\"rule\":\"$file\",\"resources\":\"$c\"}" ;;
     esac
