@@ -287,6 +287,12 @@ def test_a_failed_task_is_reported_although_its_call_succeeds(empty, kind, tool,
     assert (sites.run("move-back"), sites.running()) == ("", ["source"])
 
 
+def test_an_unreadable_status_is_no_proof_of_a_start(sites):
+    sites.stop()
+    sites.inject("standby qm (status|start)")
+    assert ("does not start" in sites.run("start"), sites.running()) == (True, [])
+
+
 def test_a_vm_that_runs_at_the_source_is_never_started_here(sites):
     sites.take_over()
     sites.command("standby", "qm", "stop", 100)
