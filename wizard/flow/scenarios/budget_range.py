@@ -67,12 +67,6 @@ def range_of(project: Project, pricer: ChangePricer) -> BudgetRange | None:
     return BudgetRange(relaxation.standard_total_net, cheapest_net, relaxation.standard_design)
 
 
-def cheapest_design(pricer: ChangePricer) -> PricedChange | None:
-    """Return the cheapest design for the answers, with the budget set to its total."""
-    totals = find_range(pricer)
-    return None if totals is None else price_with_budget(pricer, "cheapest", CHEAPEST, totals.cheapest_net)
-
-
 def price_recommended(pricer: ChangePricer, totals: BudgetRange | None) -> PricedChange | None:
     """Return the way back to the recommended design. The budget stays if it suffices, as after a discount."""
     if totals is None:
