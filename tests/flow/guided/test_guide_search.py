@@ -8,16 +8,15 @@ from wizard.assets import AssetKind, asset_folder
 from wizard.flow.guided.glossary import terms_in_templates
 from wizard.flow.guided.guide_query import query_subjects
 from wizard.flow.guided.guide_search import GuideSection, search_sections, split_sections
+from wizard.ui.help.guide import GUIDE_PAGES, LONG_TABLES
 
-PAGES = (
-    "availability bill business-case design equipment existing licences offer questions sending sites sizing topologies"
-)
+PAGES = [page for page in GUIDE_PAGES if page not in ("keys", *LONG_TABLES)]
 
 
 @cache
 def manual(code):
     sections = []
-    for page in PAGES.split():
+    for page in PAGES:
         paths = (asset_folder(AssetKind.MANUAL) / folder / f"{page}.md" for folder in (code, ""))
         sections += split_sections(page, next(path for path in paths if path.exists()).read_text(encoding="utf-8"))
     return sections
@@ -49,6 +48,14 @@ def manual(code):
         ("en", "N+1", "Enter the RPO, RTO and tolerated failures"),
         ("en", "migration effort", "Add services"),
         ("de", "Lizenz", "Microsoft licences"),
+        ("en", "overcommit", "Cores and memory"),
+        ("en", "oversubscription", "Cores and memory"),
+        ("de", "Überbuchung", "Cores and memory"),
+        ("en", "update Rackwright", "Update Rackwright"),
+        ("en", "export to Word", "Save a document"),
+        ("de", "Tagessatz ändern", "Dienstleistungen ergänzen"),
+        ("en", "change the day rate", "Add services"),
+        ("de", "Rabatt ändern", "Einen Rabatt geben"),
         ("de", "MwSt", "Wie ändere ich die Steuer oder die Währung?"),
     ],
 )

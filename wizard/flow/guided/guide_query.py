@@ -34,6 +34,13 @@ _FILLER: Final = (
 )
 _FILLER_WORDS: Final = frozenset(_FILLER.split())
 
+_GENERAL_VERBS: Final = frozenset(
+    (
+        *("adjust", "change", "edit", "enter", "export", "modify", "set"),
+        *("anpassen", "ändern", "bearbeiten", "eingeben", "einstellen", "exportieren"),
+    )
+)
+
 
 class _Spelling(NamedTuple):
     """The typed words or one of their synonyms."""
@@ -49,6 +56,8 @@ class Subject:
     """A word of a query, or several that form a term. The typed spelling comes first."""
 
     spellings: tuple[_Spelling, ...]
+    is_general_verb: bool = False
+    """Whether it says only what to do, as “change” does, and not with what."""
 
     def _possible_in(self, text: str) -> list[_Spelling]:
         letters = _letters_of(text)
@@ -101,7 +110,8 @@ def query_subjects(query: str) -> list[Subject]:
         del words[:length]
         if length == 1 and typed[0] in _FILLER_WORDS:
             continue
-        subjects.append(Subject((_spelling(typed, _typed_pattern, 1), *_synonyms(typed))))
+        spellings = (_spelling(typed, _typed_pattern, 1), *_synonyms(typed))
+        subjects.append(Subject(spellings, is_general_verb=length == 1 and typed[0] in _GENERAL_VERBS))
     return subjects
 
 

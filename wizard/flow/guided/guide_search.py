@@ -75,6 +75,8 @@ def search_sections(sections: Iterable[GuideSection], query: str) -> tuple[Guide
     for section in candidates:
         titles.setdefault(section.page, section.heading)
     subjects = query_subjects(query)
+    # The manual may use another verb for the same task, and many headings have this one.
+    subjects = [subject for subject in subjects if not subject.is_general_verb] or subjects
     weights = [[_weigh(subject, section, titles[section.page]) for section in candidates] for subject in subjects]
     rarities = [log(1 + len(candidates) / (1 + sum(map(bool, column)))) for column in weights]
     complete: list[tuple[float, GuideSection]] = []
