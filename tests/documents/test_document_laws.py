@@ -9,6 +9,7 @@ from tests.support.deals import deal_of
 from tests.support.documents import document_laws as laws
 from tests.support.documents.ordinary_deals import customer_offer, ordinary_deal
 from tests.support.documents.passages import customer_files
+from tests.support.documents.reading_round import write_deal
 from tests.support.property_runs import example_count
 from wizard.documents.offer import failure_table, key_facts, scope, second_page, sizing
 from wizard.documents.workbook import sheets
@@ -78,3 +79,9 @@ def test_each_law_notices_a_planted_fault(law, plant, monkeypatch):
     assert list(law(offer, ENGLISH, customer_files(offer, ENGLISH))) == []
     plant(monkeypatch)
     assert list(law(offer, ENGLISH, customer_files(offer, ENGLISH)))
+
+
+def test_a_reading_round_gets_every_file_of_a_deal(tmp_path):
+    write_deal(1, tmp_path / "deal")
+    files = [f"{path.parent.name}{path.suffix}" for path in (tmp_path / "deal").glob("*/*.*")]
+    assert sorted(files) == ["bill.pdf", "bill.xlsx", "offer.docx", "offer.pdf", "offer.xlsx", "slides.pptx"]
