@@ -35,6 +35,7 @@ def _absent_subjects(offer):
     has_failover = design.standby is not None or any(cluster.compute.plans_failure for cluster in clusters)
     subjects = {
         _RESTORE_WORDS: design.includes_backup or design.relies_on_existing_backup,
+        r"last backup|letzten Sicherung": design.includes_backup or design.relies_on_existing_backup,
         r"cluster": any(cluster.node_count > 1 for cluster in clusters),
         _FAILOVER_WORDS: has_failover,
         r"containers|\d Container": any(group.kind == "container" for group in offer.project.workload.groups),
@@ -234,6 +235,15 @@ def _scope_texts(service):
     return filter(None, (service.title, service.contents, service.we_do.standard))
 
 
+def ports_allow_what_is_promised(offer, language, files):
+    """The customer's switch ports are as fast as the restore time assumes."""
+    design = offer.design
+    if design.backup is not None and design.backup.gbps:
+        speeds = [run.gbps for run in design.cabling if run.network == "backup" and run.end.device == "lan"]
+        if speeds and max(speeds) < design.backup.gbps:
+            yield f"a restore at {design.backup.gbps} Gbit/s over ports of {max(speeds)} Gbit/s"
+
+
 LAWS = (
     words_have_their_subject,
     no_note_for_the_seller,
@@ -242,4 +252,5 @@ LAWS = (
     figures_have_one_value,
     risks_are_stated,
     needed_work_is_sold_or_excluded,
+    ports_allow_what_is_promised,
 )
