@@ -88,6 +88,7 @@ ARRAY_EXPANSION_KEY = "existing.storage/expansion"
 """Key of the warning that the customer must add capacity to an imported array."""
 THIN_VOLUMES_KEY = "default.reserve_percent/shared-lvm"
 """The warning that block storage holds the VMs only if its volumes are thin."""
+TAPE_CABLE_KEY = "tape.fill/cable"
 UNKNOWN_DRIVES_KEY = "existing.storage/local-datastores"
 """The warning that new storage is priced because the drives of kept hosts are not entered."""
 
