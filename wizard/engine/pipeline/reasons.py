@@ -6,7 +6,7 @@ from dataclasses import replace
 
 from wizard.engine.requirements.cluster_requests import requests_of
 from wizard.engine.requirements.context import Context
-from wizard.engine.search.node_reasons import with_rebuild_named
+from wizard.engine.search.node_reasons import describe_fit, with_rebuild_named
 from wizard.engine.search.topology_reasons import fleet_reason, topology_reason, with_cluster_reasons
 from wizard.model.results.assessment import Assessment
 from wizard.model.results.design import Design
@@ -55,7 +55,7 @@ def _given_nodes_reason(cluster: Design, context: Context) -> DesignReason | Non
     restarts_all = not (cluster.blockers or cluster.recovery.shortfall or context.demand.non_ha_guests)
     if not (failures and restarts_all and context.demand.guests > 1):
         return DesignReason("nodes", "specified", Text("The cluster has {n:node|nodes}.", n=hardware.nodes))
-    text = Text("All {vms:VM|VMs} fit on {left} of the {n:node|nodes}.")
+    text = describe_fit(context.demand)
     text = text.filled(n=hardware.nodes, left=hardware.nodes - failures, vms=context.demand.guests)
     is_rebuilt = cluster.storage.is_ceph and cluster.traffic is not None and cluster.traffic.rebuild_minutes is not None
     if is_rebuilt and not cluster.rooms and not context.answers.survive_rack_loss:

@@ -152,6 +152,7 @@ class Demand:
     classes: tuple[GuestClass, ...]
     grown_guests: int
     """Number of guests at the horizon; ``guests`` is today's number."""
+    has_containers: bool
     non_ha_guests: int
     """Number of today's guests that HA does not restart."""
     reserve_percent: Fraction | None
@@ -325,6 +326,7 @@ def project_demand(answers: Answers, ledger: Ledger) -> Demand:
         load_cores=load_cores,
         classes=tuple(classes),
         grown_guests=ceil_exact(factor * guests.guest_count),
+        has_containers=guests.vm_count < guests.guest_count,
         non_ha_guests=guests.guest_count - surviving_today,
         flash=flash,
         disk=disk,
