@@ -62,7 +62,13 @@ def describe_server_decision(
             _describe_due_date(project, design, on),
         )
         return join_texts(filter(None, sentences), " ")
-    return _describe_replacing(project, verdict, on) if project.existing.servers else None
+    if not project.existing.servers:
+        return None
+    # The verdict is about one site. It does not say that the servers could equip several.
+    is_one_site = not (design.is_fleet or design.failover_rooms or design.standby)
+    if not is_one_site and _describe_capacity(verdict) is not None:
+        verdict = None
+    return _describe_replacing(project, verdict, on)
 
 
 def describe_age(servers: Sequence[Server], project: Project, on: date) -> Text | None:

@@ -162,10 +162,10 @@ def _is_complete_in_brief(pair: RowPair) -> bool:
 
 
 def _unchanged_labels(pairs: Sequence[RowPair]) -> Iterator[Text]:
-    """Yield the label of each equal row, unless a changed row has the same one."""
+    """Yield the label of each equal row, unless it begins that of a changed row, as “Backup” does “Backup server”."""
     changed = {str(pair.row.label) for pair in pairs if pair.differing_cells() or pair.is_repriced}
     labels = {str(pair.row.label): pair.row.label for pair in pairs}
-    yield from (label for name, label in labels.items() if name not in changed)
+    yield from (label for name, label in labels.items() if not any(other.startswith(name) for other in changed))
 
 
 def _as_change(row: ChangedRow) -> OfferChange:
