@@ -39,7 +39,7 @@ def test_a_stated_requirement_is_the_reason():
     ],
 )
 def test_the_cause_of_the_topology_is_named(availability, pins, cause, beginning):
-    found, text = reasons(sized(12, availability, **pins))["topology"]
+    found, text = reasons(sized(8, availability, **pins))["topology"]
     assert (found, text[: len(beginning)]) == (cause, beginning)
 
 

@@ -78,7 +78,7 @@ def test_giving_up_the_takeover_leaves_one_site():
 
 
 def test_replication_is_never_explained_by_an_assumption_of_no_loss():
-    design = deal_of(12, availability__rpo_minutes=15).design
+    design = deal_of(8, availability__rpo_minutes=15).design
     assert design.recovery.rpo_minutes
     assert with_assumption_named(design) == design
 

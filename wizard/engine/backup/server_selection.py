@@ -415,18 +415,20 @@ def with_lan_ports(server: BackupServer, search_cache: SearchCache) -> BackupSer
     return _with_cabling(server, _shape_on_existing_switches(search_cache.context), search_cache)
 
 
-def with_onboard_ports(server: BackupServer, search_cache: SearchCache) -> BackupServer:
-    """Return a proposed server without its card, if the customer's switches are no faster than its onboard ports."""
+def with_slow_ports(server: BackupServer, search_cache: SearchCache) -> BackupServer:
+    """Return a proposed server with onboard ports or a cheaper card, if the customer's switches are no faster."""
     context = search_cache.context
-    if not server.machine.onboard_ports or context.answers.backup.own_network:
+    if context.answers.backup.own_network:
         return server
     current = server.machine.connections[0]
     lan_gbps = planned_lan_gbps(context)
     is_slowed_down = current.connector == "RJ45" and current.gbps > lan_gbps
     if not is_slowed_down or not server.machine.adapters:
         return server
-    onboard = with_server_ports(server, current.model_copy(update={"gbps": lan_gbps}), search_cache)
-    return server if onboard.machine.adapters else onboard
+    slower = with_server_ports(server, current.model_copy(update={"gbps": lan_gbps}), search_cache)
+    # Beside switches that are known to be slow, a fast card is ready for their replacement.
+    keeps_card = slower.machine.adapters and context.answers.switch_gbps_stated is not None
+    return server if keeps_card else slower
 
 
 def _with_cabling(server: BackupServer, shape: Shape, search_cache: SearchCache) -> BackupServer:
