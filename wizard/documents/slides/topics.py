@@ -345,7 +345,9 @@ def _closing(source: DocumentSource) -> Iterator[Topic]:
         rows = (Row((paragraph.text,), "group" if paragraph.is_lead_in else "body") for paragraph in paragraphs)
         listed = Table((Column(""),), tuple(rows))
         warnings = Topic(title, boxes, if_crowded=(Topic(title, (listed,)),))
-        yield Topic(title, (*boxes, *provided), if_crowded=(warnings, *_provided_topics(provided)))
+        # A single warning would leave its own slide almost empty, so the table then continues on the next.
+        apart = (warnings, *_provided_topics(provided)) if len(boxes) > 1 else ()
+        yield Topic(title, (*boxes, *provided), if_crowded=apart)
         provided = ()
     yield from _price(source)
     yield from _next_step(source, provided)
