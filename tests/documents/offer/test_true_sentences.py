@@ -1,5 +1,8 @@
 """Sentences that are true in one deal, and must not be printed in another."""
 
+from datetime import date
+from decimal import Decimal
+
 import pytest
 from docx import Document
 
@@ -8,10 +11,13 @@ from tests.support.documents.ordinary_deals import customer_offer
 from tests.support.documents.passages import customer_files
 from wizard.api import write_project
 from wizard.cli import main as rackwright
+from wizard.documents.workbook.page_breaks import break_before_last_rows
+from wizard.flow.export.printed_rows import Cell, PrintedRow, RowPair
 from wizard.flow.offer.position_edits import replace_offer_lists
 from wizard.model.inputs.offer_terms import SizedEdit
 from wizard.model.inputs.project import Server
-from wizard.model.values.text import ENGLISH
+from wizard.model.sales.example_prices import ExampleItems, describe_example_prices
+from wizard.model.values.text import ENGLISH, Text
 
 pytestmark = pytest.mark.slow
 HOSTS = (Server.model_validate({"name": "Host", "count": 3, "cores": 64, "memory": "1 TiB", "year": 2026}),)
@@ -60,6 +66,36 @@ def test_nodes_on_new_switches_do_not_ask_for_two_of_the_customer():
     deal = deal_of(8, "rooms", availability__rpo_minutes=15)
     assert deal.design.networks[0].scheme == "active-backup"
     assert "Your switches" not in printed(deal)
+
+
+def test_a_failure_whose_time_has_moved_is_not_unchanged():
+    def row(minutes):
+        return PrintedRow("fact", Text("If a node fails"), {"time": Cell(Text("{n}", n=minutes), "minor")})
+
+    moved = RowPair(row(4), row(5))
+    assert (moved.differing_cells(), moved.is_equal, RowPair(row(4), row(4)).is_equal) == ({}, False, True)
+
+
+def test_an_item_of_no_site_is_not_given_a_further_site_in_a_revision():
+    deal = deal_of(12, "standby", backup__offsite="hosted").send().answer({"workload.groups.0.count": 24})
+    sections = {str(row.section) for row in customer_offer(deal).revision_changes.details}
+    assert ("For all locations" in sections, "Main site" in sections) == (True, False)
+
+
+@pytest.mark.parametrize(("september", "month"), [(49, "September"), (51, "September"), (2, "November")])
+def test_the_date_of_the_prices_does_not_flip_with_a_few_parts(september, month):
+    prices = [(date(2026, 9, 1), Decimal(september)), (date(2026, 11, 1), Decimal(100 - september))]
+    assert month in str(describe_example_prices(ExampleItems(prices, 2, ())))
+
+
+def test_a_small_deal_buys_no_fast_card_for_its_backup_servers():
+    design = deal_of(3, availability__rpo_minutes=15, backup__offsite="one-way").design
+    assert {build.servers.connections[0].gbps for build in design.configuration.backup.builds} == {1}
+
+
+@pytest.mark.parametrize(("rows", "first_row"), [(10, None), (26, 18), (40, None), (48, 40)])
+def test_a_printed_sheet_never_ends_with_a_page_of_one_row(rows, first_row):
+    assert break_before_last_rows([20] * rows, [100], "a4") == first_row
 
 
 def test_containers_are_not_counted_as_vms():

@@ -29,7 +29,7 @@ class PrintedSites:
     """The locations of one design. Those of an ``earlier`` revision lend their keys to branches with new names."""
 
     def __init__(self, design: Design, earlier: Design | None = None) -> None:
-        main_title = Text("Main site") if design.has_several_locations else ONLY_SITE
+        main_title = Text("For all locations") if design.has_several_locations else ONLY_SITE
         self._main = PrintedSite(("main", 0), main_title, _OTHER_HARDWARE, is_main=True)
         self._by_name: dict[str | None, PrintedSite] = {}
         if not design.has_several_locations:
@@ -42,7 +42,7 @@ class PrintedSites:
                 numbers[location.role] += 1
 
     def of(self, name: str | None) -> PrintedSite:
-        """Return the site of a line. A line without one belongs to the main site."""
+        """Return the site of a line. A line without one serves all locations, and is listed with the main site."""
         return self._by_name.get(name, self._main)
 
 

@@ -163,7 +163,7 @@ def _is_complete_in_brief(pair: RowPair) -> bool:
 
 def _unchanged_labels(pairs: Sequence[RowPair]) -> Iterator[Text]:
     """Yield the label of each equal row, unless it begins that of a changed row, as “Backup” does “Backup server”."""
-    changed = {str(pair.row.label) for pair in pairs if pair.differing_cells() or pair.is_repriced}
+    changed = {str(pair.row.label) for pair in pairs if not pair.is_equal}
     labels = {str(pair.row.label): pair.row.label for pair in pairs}
     yield from (label for name, label in labels.items() if not any(other.startswith(name) for other in changed))
 

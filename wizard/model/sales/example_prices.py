@@ -11,6 +11,9 @@ from typing import NamedTuple
 from wizard.model.labels.names import join_texts
 from wizard.model.values.text import Text
 
+_CONSIDERABLE_SHARE = Decimal("0.2")
+"""Of the largest month's amount. One old cable must not date all prices."""
+
 
 class ExampleItems(NamedTuple):
     """The date and the amount of each example price of an offer."""
@@ -54,8 +57,9 @@ def describe_example_prices(items: ExampleItems, mark: str = "") -> Text | None:
 
 
 def _main_month(prices: Sequence[tuple[date, Decimal]]) -> date:
-    """Return the month from which most of the amount dates."""
+    """Return the earliest month that has a considerable share of the amount. A revision seldom changes it."""
     amounts = defaultdict[date, Decimal](Decimal)
     for day, amount in prices:
         amounts[day.replace(day=1)] += amount
-    return max(amounts, key=lambda month: (amounts[month], month))
+    largest = max(amounts.values())
+    return min(month for month, amount in amounts.items() if amount >= min(largest, largest * _CONSIDERABLE_SHARE))
