@@ -435,7 +435,7 @@ def redundancy_scheme(need: NetworkNeed, network: ClusterNetwork) -> RedundancyS
     if need.redundancy == "lacp" and network.is_on_lan(need):  # The customer's switches may lack MLAG.
         return "lan-bond"
     if need.redundancy == "lan-bond" and stack is not None and not network.is_on_lan(need):  # It shares new switches.
-        return "active-backup"
+        return "lacp" if stack.supports_mlag else "active-backup"
     return need.redundancy
 
 

@@ -102,21 +102,12 @@ class RowPair(NamedTuple):
             return False
         return (self.old.net, self.old.optional_net) != (self.new.net, self.new.optional_net)
 
-    @property
-    def is_equal(self) -> bool:
-        """Whether the price and every cell are the same, even the minor ones."""
-        return not (self.is_repriced or self._differing_names())
-
-    def _differing_names(self) -> list[str]:
-        old = self.old_cells
-        new = self.new_cells
-        return [name for name in new | old if name not in old or name not in new or _differ(old[name], new[name])]
-
     def differing_cells(self) -> dict[str, Cell]:
         """Return the cells that differ, by name. It is empty if only minor ones do."""
-        names = self._differing_names()
-        both = self.old_cells | self.new_cells
-        cells = {name: cell for name, cell in both.items() if name in names and cell.follows not in names}
+        old = self.old_cells
+        new = self.new_cells
+        names = [name for name in new | old if name not in old or name not in new or _differ(old[name], new[name])]
+        cells = {name: cell for name, cell in (old | new).items() if name in names and cell.follows not in names}
         return cells if any(cell.weight != "minor" for cell in cells.values()) else {}
 
     def headline_cells(self) -> list[str]:
