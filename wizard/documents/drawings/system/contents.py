@@ -79,6 +79,11 @@ class Cluster:
         return self.source.design
 
     @property
+    def replica_minutes(self) -> int:
+        """The age of the copies on its other nodes; 0 at a standby site, where it would be taken for the data loss."""
+        return 0 if self.source.role == "standby" else ceil(self.design.recovery.rpo_minutes or 0)
+
+    @property
     def nodes(self) -> list[Node]:
         return [node for room in self.rooms for node in room.nodes]
 

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from math import ceil
 from typing import Final
 
 from wizard.documents.drawings.scene import ColourRole
@@ -153,20 +152,20 @@ def _draw_blocks(canvas: Canvas, cluster: Cluster, placed: PlacedNodes, band: Bo
         canvas.arrow((centre, y), (left, y), "accent")
         canvas.arrow((centre, y), (right, y), "accent")
         canvas.text((centre, y - 10), [Text("copied")], _CABLE, right - left)
-        age = Text("at most {time:minutes} old", time=ceil(cluster.design.recovery.rpo_minutes or 0))
-        if cluster.design.recovery.rpo_minutes:
+        age = Text("at most {time:minutes} old", time=cluster.replica_minutes)
+        if cluster.replica_minutes:
             canvas.paragraph((centre, y + 19), age, _CABLE, right - left + 8)
 
 
 def _draw_replicas_caption(canvas: Canvas, cluster: Cluster, area: Box) -> float:
     _draw_capacities(canvas, cluster, area, area.width, "quiet")
     y = area.y + _text_height(canvas, words.capacities(cluster, is_plain=canvas.is_plain), area.width) + 12
-    minutes = cluster.design.recovery.rpo_minutes
+    minutes = cluster.replica_minutes
     if not minutes:
         return y - 12
-    text = Text("Each VM has a copy on another node, at most {time:minutes} old", time=ceil(minutes))
+    text = Text("Each VM has a copy on another node, at most {time:minutes} old", time=minutes)
     if canvas.is_plain:
-        text = Text("Another server has a copy, at most {time:minutes} old", time=ceil(minutes))
+        text = Text("Another server has a copy, at most {time:minutes} old", time=minutes)
     return canvas.paragraph((area.centre, y), text, _CABLE, area.width) - 12
 
 
