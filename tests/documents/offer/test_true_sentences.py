@@ -1,5 +1,6 @@
 """Sentences that are true in one deal, and must not be printed in another."""
 
+import re
 from datetime import date
 from decimal import Decimal
 
@@ -12,12 +13,11 @@ from tests.support.documents.passages import customer_files
 from wizard.api import write_project
 from wizard.cli import main as rackwright
 from wizard.documents.workbook.page_breaks import break_before_last_rows
-from wizard.flow.export.printed_rows import Cell, PrintedRow, RowPair
 from wizard.flow.offer.position_edits import replace_offer_lists
 from wizard.model.inputs.offer_terms import SizedEdit
 from wizard.model.inputs.project import Server
 from wizard.model.sales.example_prices import ExampleItems, describe_example_prices
-from wizard.model.values.text import ENGLISH, Text
+from wizard.model.values.text import ENGLISH
 
 pytestmark = pytest.mark.slow
 HOSTS = (Server.model_validate({"name": "Host", "count": 3, "cores": 64, "memory": "1 TiB", "year": 2026}),)
@@ -48,13 +48,6 @@ def test_servers_of_one_site_are_not_said_to_suffice_for_several():
     assert str(deal_of(12, "branches", existing__servers=HOSTS).offer.server_decision) == "We replace your 3 servers."
 
 
-def test_the_backup_is_not_unchanged_if_its_server_is_another():
-    deal = deal_of(12).send().answer({"workload.groups.0.disk": 2 * 1024**4})
-    changes = customer_offer(deal).revision_changes
-    assert "Backup server" in [str(row.label) for row in changes.details]
-    assert "Backup" not in map(str, changes.unchanged)
-
-
 def test_the_backup_server_gets_the_speed_of_the_reused_servers():
     ports = HOSTS[0].model_validate({**HOSTS[0].model_dump(), "ports": [{"count": 4, "gbps": 10}]})
     offer = deal_of(4, existing__servers=(ports,), existing__keep_nodes=True).offer
@@ -64,16 +57,14 @@ def test_the_backup_server_gets_the_speed_of_the_reused_servers():
 
 def test_nodes_on_new_switches_do_not_ask_for_two_of_the_customer():
     deal = deal_of(8, "rooms", availability__rpo_minutes=15)
-    assert deal.design.networks[0].scheme == "active-backup"
+    assert {network.scheme for network in deal.design.networks if network.name != "corosync"} == {"lacp"}
     assert "Your switches" not in printed(deal)
 
 
-def test_a_failure_whose_time_has_moved_is_not_unchanged():
-    def row(minutes):
-        return PrintedRow("fact", Text("If a node fails"), {"time": Cell(Text("{n}", n=minutes), "minor")})
-
-    moved = RowPair(row(4), row(5))
-    assert (moved.differing_cells(), moved.is_equal, RowPair(row(4), row(4)).is_equal) == ({}, False, True)
+def test_a_standby_site_states_only_the_age_of_the_copy_that_it_receives():
+    deal = deal_of(30, "standby", sites__1__preferences={"topology": "cluster-replicated"})
+    assert deal.design.clusters[1].design.recovery.rpo_minutes
+    assert not re.search(r"at most \d+ min(utes)? old", printed(deal))
 
 
 def test_an_item_of_no_site_is_not_given_a_further_site_in_a_revision():
@@ -96,6 +87,13 @@ def test_a_small_deal_buys_no_fast_card_for_its_backup_servers():
 @pytest.mark.parametrize(("rows", "first_row"), [(10, None), (26, 18), (40, None), (48, 40)])
 def test_a_printed_sheet_never_ends_with_a_page_of_one_row(rows, first_row):
     assert break_before_last_rows([20] * rows, [100], "a4") == first_row
+
+
+def test_a_revision_names_a_witness_without_its_program():
+    deal = deal_of(3, availability__rpo_minutes=15).send()
+    deal.answer({"availability.rpo_minutes": 0, "preferences.topology": "hci-ceph"})
+    text = printed(deal)
+    assert ("Witness 1 server" in text, "qnetd" in text) == (True, False)
 
 
 def test_containers_are_not_counted_as_vms():

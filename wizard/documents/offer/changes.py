@@ -8,11 +8,8 @@ from decimal import Decimal
 from wizard.documents.blocks import Block, Cell, Column, Heading, Paragraph, Row, Table
 from wizard.documents.offer.source import DocumentSource
 from wizard.documents.offer.stored_changes import stored_detail_blocks, stored_summary_blocks
-from wizard.model.labels.names import join_texts
 from wizard.model.sales.revision_changes import ChangedRow, RevisionChanges
 from wizard.model.values.text import Text
-
-_MAX_UNCHANGED_LABELS = 24
 
 
 def revision_blocks(source: DocumentSource) -> Iterator[Block]:
@@ -77,7 +74,7 @@ def changes_chapter(source: DocumentSource) -> Iterator[Block]:
 
 
 def change_detail_blocks(source: DocumentSource, *, as_numbers: bool = False) -> Iterator[Block]:
-    """Yield the changed facts, items and terms, and the labels of what is unchanged.
+    """Yield the changed facts, items and terms.
 
     ``as_numbers`` leaves the amounts unformatted, so that a workbook can add them up.
     """
@@ -105,9 +102,6 @@ def change_detail_blocks(source: DocumentSource, *, as_numbers: bool = False) ->
             yield _table(source, rows, None, has_amounts=kind == "item")
         if kind == "fact" and changes.further_losses:
             yield Paragraph(" ".join(map(source.format_sentence, changes.further_losses)))
-    if 0 < len(changes.unchanged) <= _MAX_UNCHANGED_LABELS:
-        start = f"{render(Text('Unchanged'))}:"
-        yield Paragraph(f"{start} {render(join_texts(changes.unchanged, ' · '))}", "note", start)
 
 
 def _sectioned_rows(source: DocumentSource, changed: Iterable[ChangedRow], *, as_numbers: bool) -> Iterator[Row]:

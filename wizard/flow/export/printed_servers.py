@@ -9,7 +9,7 @@ from wizard.flow.export.printed_rows import Cell
 from wizard.flow.offer.item_titles import title_on_bill
 from wizard.model.labels.names import BRIEF_DRIVE_KINDS, join_texts, short_part_name
 from wizard.model.labels.part_kinds import summarise_ports
-from wizard.model.parts.catalogue import Adapter, Cable, Cpu, Drive, MemoryModule, Part, Platform
+from wizard.model.parts.catalogue import Adapter, Cable, Cpu, Drive, MemoryModule, Part, Platform, QuorumHost
 from wizard.model.results.bill import ServerType
 from wizard.model.sales.offer import Offer, OfferLine
 from wizard.model.values.text import Text
@@ -43,7 +43,9 @@ def server_cells(
 def _model_cells(server: ServerType, parts: Sequence[Part | None]) -> Iterator[tuple[str, Cell]]:
     """Yield the number and the model with its manufacturer. The long name of a class of servers is a detail."""
     chassis = next((part for part in parts if isinstance(part, Platform)), None)
-    if chassis is None or server.is_existing or (chassis.vendor in str(server.name) and not chassis.generic):
+    if any(isinstance(part, QuorumHost) for part in parts):  # Its full name is that of a program.
+        yield "value", Cell(Text("{n:server|servers}", n=server.count))
+    elif chassis is None or server.is_existing or (chassis.vendor in str(server.name) and not chassis.generic):
         yield "value", Cell(server.label)
     elif chassis.generic:
         yield "value", Cell(Text("{n:server|servers}", n=server.count))

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Hashable, Iterator, Sequence
+from collections.abc import Hashable, Iterator
 from dataclasses import replace
 from typing import Final
 
@@ -106,7 +106,6 @@ def _compare(old: Offer, new: Offer, sent: Revision) -> RevisionChanges:
         sent_currency=sent.currency,
         summary=(*(pair.in_brief() for pair in changed_statements), *amounts),
         details=tuple(details),
-        unchanged=tuple(_unchanged_labels((*statements, *items))),
         further_losses=() if old.design.is_rebuilt else tuple(_further_losses(old, new)),
         is_summary_complete=len(amounts) == len(changed_items) and all(map(_is_complete_in_brief, changed_items)),
     )
@@ -159,13 +158,6 @@ def _is_complete_in_brief(pair: RowPair) -> bool:
     if is_new_or_gone:
         return pair.row.brief is None
     return len(pair.headline_cells()) == len(pair.differing_cells())
-
-
-def _unchanged_labels(pairs: Sequence[RowPair]) -> Iterator[Text]:
-    """Yield the label of each equal row, unless it begins that of a changed row, as “Backup” does “Backup server”."""
-    changed = {str(pair.row.label) for pair in pairs if not pair.is_equal}
-    labels = {str(pair.row.label): pair.row.label for pair in pairs}
-    yield from (label for name, label in labels.items() if not any(other.startswith(name) for other in changed))
 
 
 def _as_change(row: ChangedRow) -> OfferChange:

@@ -79,7 +79,7 @@ def _nodes_row(pair: RowPair) -> ChangedRow:
     """Return the main cluster's nodes. Their figures are those of each node."""
     row = pair.in_brief()
     keeps_model = pair.old is not None and pair.new is not None and "value" not in pair.differing_cells()
-    if keeps_model and pair.differing_cells():
+    if keeps_model and pair.differing_cells() and pair.row.servers > 1:
         return replace(row, label=Text("{nodes}, each", nodes=pair.row.brief))
     return row
 

@@ -41,8 +41,6 @@ class RevisionChanges:
     """Every changed fact and term, and the amounts by group, for page 1."""
     details: tuple[ChangedRow, ...]
     """Every row that differs, with all that it contains."""
-    unchanged: tuple[Text, ...]
-    """The labels of the equal rows."""
     further_losses: tuple[Text, ...] = ()
     """What gets worse although no row says so."""
     is_summary_complete: bool = False
