@@ -34,7 +34,9 @@ def licence_table(source: DocumentSource) -> Iterator[Block]:
     rows = []
     for line in lines:
         amounts = (line.net, "") if line.per == "once" else ("", line.net)
-        rows.append(Row((render(line.text), line.quantity, *amounts, term_net(line, design))))
+        rows.append(
+            Row((render(line.text), line.quantity, *amounts, term_net(line, design)), note=render(line.because))
+        )
     rows.append(Row((render(licence_total_label(design)), "", "", "", design.licences_to_buy_net), "subtotal"))
     columns = (
         Column(render(LICENCES_TITLE), weight=3),
