@@ -96,6 +96,17 @@ def test_a_revision_names_a_witness_without_its_program():
     assert ("Witness 1 server" in text, "qnetd" in text) == (True, False)
 
 
+def test_a_single_server_with_a_standby_site_need_not_wait_for_its_repair():
+    assert "standby site instead of waiting" in printed(deal_of(8, "standby", availability__ha=False))
+    assert "instead of waiting" not in printed(deal_of(8, availability__ha=False))
+
+
+def test_a_backup_that_the_customer_provides_is_not_called_missing():
+    existing = {"existing__servers": HOSTS, "existing__keep_nodes": True, "existing__hypervisor": "vmware"}
+    text = printed(deal_of(12, backup__wanted=False, **existing))
+    assert ("No new backup is included" in text, "No backup is planned" in text) == (True, False)
+
+
 def test_containers_are_not_counted_as_vms():
     deal = deal_of(45, workload__groups__0__kind="container")
     assert "45 VMs fit" not in printed(deal)
