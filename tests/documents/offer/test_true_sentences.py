@@ -98,7 +98,20 @@ def test_a_revision_names_a_witness_without_its_program():
 
 def test_a_single_server_with_a_standby_site_need_not_wait_for_its_repair():
     assert "standby site instead of waiting" in printed(deal_of(8, "standby", availability__ha=False))
-    assert "instead of waiting" not in printed(deal_of(8, availability__ha=False))
+    alone = printed(deal_of(8, availability__ha=False))
+    assert "can delay the repair" in alone
+    assert not re.search("instead of waiting|two of your switches", alone)
+
+
+def test_an_optional_backup_names_its_second_server():
+    remedies = customer_offer(deal_of(20, "rooms", backup__wanted=False)).remedies
+    assert "Backup, with a copy on a second server" in [str(remedy.title) for remedy in remedies]
+
+
+def test_unknown_ports_are_checked_against_the_planned_speed():
+    hosts = (HOSTS[0].model_copy(update={"count": 8}),)
+    text = printed(deal_of(300, existing__servers=hosts, existing__keep_nodes=True))
+    assert re.search(r"2 × (\d+) Gbit/s required \| Check that the existing ports have at least \1 Gbit", text)
 
 
 def test_a_backup_that_the_customer_provides_is_not_called_missing():
@@ -118,3 +131,4 @@ def test_small_print_stays_on_the_page_of_its_table_in_word(tmp_path):
     tables = Document(next(tmp_path.glob("*.docx"))).tables
     capacity = next(table for table in tables if table.rows[-1].cells[0].text.startswith("Backup, "))
     assert capacity.rows[-1].cells[0].paragraphs[0].paragraph_format.keep_with_next
+    assert capacity._tbl.getnext().pPr.keepNext_val  # The empty line between them.
