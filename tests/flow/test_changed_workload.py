@@ -5,7 +5,14 @@ from decimal import Decimal
 
 import pytest
 
-from tests.support.deals import Deal, deal_of, deal_with_partial_standby, deal_with_replicating_branches, machines
+from tests.support.deals import (
+    Deal,
+    deal_of,
+    deal_with_partial_standby,
+    deal_with_replicating_branches,
+    machines,
+    with_budget,
+)
 from wizard.flow.offer.replaced_parts import describe_replaced_parts
 from wizard.flow.scenarios.design_notices import design_notices
 from wizard.flow.scenarios.design_prices import FurtherPrices
@@ -168,3 +175,11 @@ def test_a_revision_of_an_earlier_release_stays_sent_and_its_draft_leads_back_to
     draft = reopened(without_new_digests(with_vms(deal, 33).project))
     assert draft.parts() == deal.parts()
     assert is_unchanged_since_sent(with_vms(draft, 30).project)
+
+
+def test_sent_switches_stay_if_they_have_ports_for_a_further_node():
+    deal = with_budget(deal_of(90), 80).fit().send()
+    before = deal.hardware.clusters[0]
+    after = with_vms(deal, 125).hardware.clusters[0]
+    assert (after.nodes, after.switch_sets[0].switches) == (before.nodes + 1, before.switch_sets[0].switches)
+    assert deal.assessment.part_states["switches"] == "kept"

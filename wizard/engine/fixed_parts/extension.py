@@ -24,7 +24,7 @@ from wizard.engine.violations.capacity import capacity_violations, resource_of, 
 from wizard.engine.violations.cluster import violations
 from wizard.model.inputs.design_parts import BACKUP_PART, DesignPart, cluster_parts
 from wizard.model.labels.pin_table import backup_values
-from wizard.model.parts.configuration import Configuration
+from wizard.model.parts.configuration import ClusterConfiguration, Configuration, Switches
 from wizard.model.parts.node_group import NodeGroup
 from wizard.model.parts.topology import Topology
 from wizard.model.results.runway import Resource
@@ -58,8 +58,8 @@ def with_extensions(
             del sources[servers]
         elif extended is not edit:
             sources[servers] = Source("kept", extended.configuration)
-            # The switches stay, unless further nodes need more ports.
-            if start.state(switches) in ("kept", "sent") and extended.cluster.nodes == cluster.nodes:
+            # The switches stay, unless further nodes have needed others.
+            if start.state(switches) in ("kept", "sent") and _switches(extended.cluster) == _switches(cluster):
                 sources[switches] = sources[servers]
     if BACKUP_PART in changed and not _backup_suffices(hardware, context):
         with_larger_backup = _extended_backup(hardware, context)
@@ -68,6 +68,10 @@ def with_extensions(
         else:
             sources[BACKUP_PART] = Source("kept", with_larger_backup)
     return without_dependent_parts(replace(start, sources=sources))
+
+
+def _switches(cluster: ClusterConfiguration) -> list[Switches]:
+    return [switches for switch_set in cluster.switch_sets for switches in switch_set.switches]
 
 
 def _extended_cluster(edit: ClusterEdit) -> ClusterEdit | None:
