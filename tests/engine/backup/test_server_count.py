@@ -44,3 +44,14 @@ def test_every_manufacturer_has_a_server_for_hard_disks(maker):
     servers = deal_of(150, preferences__vendor=maker).design.configuration.backup.servers
     assert servers.chassis.part.is_made_by(maker)
     assert (servers.count, servers.pools[0].drives[0].part.kind) == (1, "hdd")
+
+
+def test_a_small_saving_needs_a_decision_only_above_the_budget(tmp_path):
+    path = tmp_path / "list.csv"
+    rows = ("Part number,Manufacturer,Description,Purchase price EUR", "MZ7L33T8HBLT-00A07,Samsung,PM893 SSD,1000")
+    path.write_text("\n".join(rows), encoding="utf-8")
+    catalogue, *_ = import_price_list(path, SIZER.catalogue, DAY, (), PriceMapping(markup_percent=18), accept=True)
+    deal = deal_of(18, sizer=replace(SIZER, catalogue=catalogue.on_sale))
+    assert undecided_price_gap(deal.project, deal.assessment, deal.sizer.size, DAY) is None
+    deal.answer({"budget.net": int(deal.total) // 2})
+    assert "would save" in str(undecided_price_gap(deal.project, deal.assessment, deal.sizer.size, DAY).text)

@@ -63,7 +63,9 @@ def undecided_price_gap(project: Project, assessment: Assessment, size: SizeFunc
         offer = make_offer(project, assessment, on=on, view="internal", size=size)
     except InputFault:
         return None
-    gap = find_price_gap(project, offer, size, "price_gap_decision_percent")
+    # Above the budget, the vendor would otherwise give up requirements although a cheaper part would do.
+    is_over_budget = assessment.budget_net is not None and offer.total_net > assessment.budget_net
+    gap = find_price_gap(project, offer, size, "price_gap_percent" if is_over_budget else "price_gap_decision_percent")
     if gap is None or set(gap.parts) <= set(project.offer.declined_parts):
         return None
     return gap
