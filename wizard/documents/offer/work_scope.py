@@ -130,7 +130,7 @@ def _explain_table(scope: WorkScope, *, has_names: bool) -> Iterator[Text]:
 def vm_names(source: DocumentSource, row: VmRow) -> str:
     """Return the names of a row's VMs."""
     names = ", ".join(truncate_line(name, _MAX_VM_NAME_LENGTH) for name in row.names)
-    return names or source.formatter.render(Text("Without a name"))
+    return names or source.formatter.render(Text("Further VMs"))
 
 
 def vm_figures(row: VmRow | VmSection) -> tuple[int | Fraction | None, ...]:
