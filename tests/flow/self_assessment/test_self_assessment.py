@@ -228,9 +228,9 @@ def test_a_short_budget_is_told_the_lowest_price_of_its_choice() -> None:
     result = selectable.result
     assert str(result.shortfall) == (
         "“No automatic restart” fits your budget with trade-offs. "
-        "Your choice is about 19,600 EUR over your budget. With smaller reserves, it costs about 38,800 EUR."
+        "Your choice is about 19,500 EUR over your budget. With smaller reserves, it costs about 38,700 EUR."
     )
-    assert [str(note) for note in result.selected.price_notes] == ["From 38,800 with smaller reserves"]
+    assert [str(note) for note in result.selected.price_notes] == ["From 38,700 with smaller reserves"]
     raised = choices_for(selectable.projects["cheapest"]).result.selected
     assert (raised.key, raised.estimate.total_net) == ("lossless", result.selected.lowest.estimate.total_net)
     assert raised.estimate.fits
@@ -358,3 +358,10 @@ def test_a_choice_says_that_the_budget_has_dropped_its_backup_copy() -> None:
     deal.answer({"budget.net": int(deal.total) - 8_000})
     assert deal.design.backup_copy == "dropped"
     assert "no second copy of the backups" in str(describe_reserves(deal.project, deal.assessment, deal.design))
+
+
+@pytest.mark.slow
+def test_a_standby_site_gets_the_better_method_at_the_same_price() -> None:
+    eight = with_answers(with_totals(new_project(), WorkloadTotals(8), ENGLISH), {"availability.ha": False})
+    single = with_main_layout(eight, "standby", ENGLISH)
+    assert SIZER.size(single, DAY, offered_only=True).chosen.standby.method == "zsync"
