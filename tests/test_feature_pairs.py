@@ -301,7 +301,7 @@ def test_the_self_assessment_shows_the_chosen_design_among_feasible_choices(name
     for choice in result.choices:
         chosen = selectable.projects[choice.key]
         assert estimate_price(SIZER.size(chosen, DAY, offered_only=True)).total_net == choice.estimate.total_net
-        assert (chosen.budget != project.budget) == (choice.key == "cheapest")
+        assert (chosen.budget.net != project.budget.net) == (choice.key == "cheapest")
         assert [(site.name, site.role) for site in chosen.sites] == [(site.name, site.role) for site in project.sites]
         assert chosen.existing.servers == project.existing.servers
         assert choice.machines

@@ -48,7 +48,8 @@ def test_every_manufacturer_has_a_server_for_hard_disks(maker):
 
 def test_a_small_saving_needs_a_decision_only_above_the_budget(tmp_path):
     path = tmp_path / "list.csv"
-    rows = ("Part number,Manufacturer,Description,Purchase price EUR", "MZ7L33T8HBLT-00A07,Samsung,PM893 SSD,1000")
+    ssd = "MZ7L33T8HBLT-00A07,Samsung,Samsung PM893 3.84TB SATA 2.5in SSD,1000.00"
+    rows = ("Part number,Manufacturer,Description,Purchase price EUR", ssd)
     path.write_text("\n".join(rows), encoding="utf-8")
     catalogue, *_ = import_price_list(path, SIZER.catalogue, DAY, (), PriceMapping(markup_percent=18), accept=True)
     deal = deal_of(18, sizer=replace(SIZER, catalogue=catalogue.on_sale))

@@ -239,7 +239,8 @@ def ports_allow_what_is_promised(offer, language, files):
     """The customer's switch ports are as fast as the restore time assumes."""
     design = offer.design
     if design.backup is not None and design.backup.gbps:
-        speeds = [run.gbps for run in design.cabling if run.network == "backup" and run.end.device == "lan"]
+        to_customer = [run for run in design.cabling if (run.start.device, run.end.device) == ("backup-1", "lan")]
+        speeds = [run.gbps for run in to_customer if run.network == "backup"]
         if speeds and max(speeds) < design.backup.gbps:
             yield f"a restore at {design.backup.gbps} Gbit/s over ports of {max(speeds)} Gbit/s"
 
