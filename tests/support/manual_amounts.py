@@ -190,8 +190,10 @@ def plain():
     deal = Deal(tutorial.self_assessment(ENGLISH), stores_trade_offs=False)
     result = assess_choices(deal.project, deal.assessment, deal.offer, SIZER.size).result
     single, replicated, shared = (choice.estimate.rounded for choice in result.choices)
-    provider, both = (place.estimate.rounded for place in result.backups)
-    steps = [replicated - single, shared - replicated, shared - provider, both - shared]
+    # The tiles of the backups round each difference, not the totals.
+    chosen_net = result.selected.estimate.total_net
+    places = (abs(round(place.estimate.total_net - chosen_net, -2)) for place in result.backups)
+    steps = [replicated - single, shared - replicated, *places]
     return [deal.project.budget.net, single, replicated, shared, *steps]
 
 
