@@ -12,7 +12,7 @@ from tests.support.brands import write_brand
 from tests.support.deals import Deal
 from tests.support.documents.reading import pdf_text
 from tests.support.questionnaires import returned_project
-from tests.support.tender.schedules import priced, read_form
+from tests.support.tender.schedules import priced, read_form, row_named
 from wizard.engine.requirements.held_concessions import held_concessions
 from wizard.flow.export_options import Order
 from wizard.flow.offer.accepted_warnings import accepted_warnings
@@ -42,6 +42,7 @@ VERSIONS = {
     "81e5a7c3": "0.8.0",
     "0464492b": "0.9.0",
     "f94c7046": "0.10.0",
+    "d8acc59a": "0.11.0",
 }
 WITH_RESULTS = [path for release in VERSIONS for path in sorted(RELEASES.glob(f"{release}/sent*.rackwright"))]
 
@@ -257,6 +258,19 @@ def test_a_sent_offer_keeps_the_sellers_texts():
 def test_confirmed_list_prices_stay_confirmed():
     deal = Deal(read_project(RELEASES / "f94c7046" / "confirmed-prices.rackwright"))
     assert (deal.offer.mode, deal.offer.sendable, deal.total) == ("binding", True, 83_949)
+
+
+@pytest.mark.slow
+def test_a_confirmation_without_amounts_stays_valid():
+    deal = Deal(read_project(RELEASES / "d8acc59a" / "confirmed-prices.rackwright"))
+    assert (deal.offer.mode, deal.offer.sendable, deal.total) == ("binding", True, 85_014)
+
+
+@pytest.mark.slow
+def test_the_term_that_a_bidder_entered_still_applies():
+    form = read_form(RELEASES / "d8acc59a" / "price-schedule.xlsx")
+    schedule = priced(form, read_project(RELEASES / "d8acc59a" / "price-schedule.rackwright"))
+    assert (row_named(priced(form), "2").assumed_years, row_named(schedule, "2").assumed_years) == (5, None)
 
 
 def test_a_branding_opens():
