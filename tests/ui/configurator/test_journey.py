@@ -160,7 +160,7 @@ def test_keeping_an_option_during_sizing_keeps_the_new_design(person):  # noqa: 
     page = show(person, example())
     nodes = shown(person, "nodes_per_site")
     page.hardware.fields["nodes_per_site"].plus_button.click()
-    person.session.comparison_requested.emit()
+    person.session.navigation.comparison_requested.emit()
     open_detail(person, "alternatives")
     person.click(person.found(QPushButton, "keep-option"))
     person.wait()

@@ -122,9 +122,9 @@ def test_blockers_are_always_shown_and_warnings_are_one_click_away(person):  # n
 
 def test_the_price_opens_the_items(person):  # noqa: F811
     page = show(person, plain_project(12))
-    person.session.offer_tab = "documents"
+    person.session.navigation.offer_tab = "documents"
     person.click(page.price)
-    assert (person.window.view.step, person.session.offer_tab) == (StepId.OFFER, "prices")
+    assert (person.window.view.step, person.session.navigation.offer_tab) == (StepId.OFFER, "prices")
 
 
 def test_a_notice_shows_no_empty_buttons_before_its_first_result(person):  # noqa: F811

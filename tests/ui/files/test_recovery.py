@@ -45,7 +45,7 @@ def type_():
         QTimer.singleShot(100, type_)
         return
     window.show_project()
-    window.session.offer_tab = "documents"
+    window.session.navigation.offer_tab = "documents"
     window.session.documents.choose("offer")
     window.view.go_to(6)
     QTest.keyClicks(window.focusWidget(), sys.argv[1])

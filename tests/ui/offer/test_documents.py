@@ -83,7 +83,7 @@ def test_a_double_click_on_next_and_a_held_enter_never_finalise(person: Person) 
     QApplication.sendEvent(person.focus(), held)
     footer._guard.timeout.emit()
     person.go(StepId.BUDGET)
-    person.session.documents_requested.emit()  # as the tender tool's Next does
+    person.session.navigation.documents_requested.emit()  # as the tender tool's Next does
     person.wait()
     click_there()
     assert person.answers.initial_folders == []

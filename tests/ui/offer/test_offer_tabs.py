@@ -18,7 +18,7 @@ def test_two_overlapping_refreshes_leave_one_tab(open_window):
     person.wait()
     person.go(StepId.OFFER)
     page = current_offer_page(person)
-    person.session.offer_tab = "documents"
+    person.session.navigation.offer_tab = "documents"
     slower = page.refresh_in_steps()
     while not page.findChildren(DocumentsTab):
         next(slower)

@@ -346,7 +346,7 @@ def test_keys_typed_while_a_page_is_built_reach_that_page(open_window: OpenWindo
         QTest.keyClick(person.focus(), Qt.Key.Key_Tab)
     QTest.keyClicks(person.focus(), "5")
     # Request another page before that one is built.
-    person.session.offer_tab = "documents"
+    person.session.navigation.offer_tab = "documents"
     person.session.documents.choose("offer")
     view.go_to_step(StepId.OFFER)
     QTest.keyClicks(person.focus(), "Offer")

@@ -122,7 +122,7 @@ def test_answers_are_stored_in_the_project_undone_and_written(person: Person, tm
     assert "no product name" not in blockers(tool)
     tool.checklist.price.lines[0].actions[0].apply()
     person.wait()
-    assert (person.window.view.step, person.session.offer_tab) == ("offer", "prices")
+    assert (person.window.view.step, person.session.navigation.offer_tab) == ("offer", "prices")
     person.window.tools.open_tender()
     wait_until_idle(person)
     assert current_tool(person).checklist.isVisible()

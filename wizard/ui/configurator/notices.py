@@ -86,7 +86,7 @@ class NoticeRow(QFrame):
         apply_after_asking(self._session, change, self._sentence)
 
     def _on_open_availability(self) -> None:
-        self._session.step_requested.emit(StepId.AVAILABILITY)
+        self._session.navigation.step_requested.emit(StepId.AVAILABILITY)
 
 
 class NoticeRows(QWidget):

@@ -48,7 +48,7 @@ class _StepExplainer(FigureExplainer):
         if assessment is None or assessment.chosen is None or not figure.isVisible():
             popup.dismiss()
             return
-        _, cluster = shown_site(assessment.chosen, self._session.pin_scope)
+        _, cluster = shown_site(assessment.chosen, self._session.navigation.pin_scope)
         explain = explain_need if figure.kind == "need" else explain_capacity
         formatter = Formatter(current_language(), assessment.currency)
         title = localise(column_heading(figure.column))
@@ -70,7 +70,7 @@ class SizingView(DetailView):
         self.notes = SizingCard(tr("Prerequisites and notes"))
         self.ports = PortsCard()
         self.basis = BasisCard()
-        self.basis.step_chosen.connect(session.step_requested)
+        self.basis.step_chosen.connect(session.navigation.step_requested)
         self._compute = ResponsiveColumns(2, gaps=(_GAP, _GAP))
         self._compute.add(self.cores)
         self._compute.add(self.memory)
@@ -104,8 +104,8 @@ class SizingView(DetailView):
         """Show the chosen design."""
         if (design := assessment.chosen) is None:
             return
-        _, cluster = shown_site(design, self.session.pin_scope)
-        if (site := self.session.pin_scope.cluster_of(design)) is not None:
+        _, cluster = shown_site(design, self.session.navigation.pin_scope)
+        if (site := self.session.navigation.pin_scope.cluster_of(design)) is not None:
             self.cluster_name.setText(tr("Cluster: {name}. Choose another under Overview.", name=site.name))
         self.cluster_name.setVisible(site is not None and len(design.clusters) > 1)
         columns = [column for table in sizing_tables(cluster, assessment) for column in table.columns]

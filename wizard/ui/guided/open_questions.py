@@ -54,7 +54,7 @@ class OpenQuestionsCard(Card):
                 self._rows.add_note(note)
 
     def _on_note_chosen(self, note: AnswerNote) -> None:
-        self._session.field_requested.emit(note.step, note.field)
+        self._session.navigation.field_requested.emit(note.step, note.field)
 
     def _on_checked(self) -> None:
         self._session.apply_change(with_doubts_checked(self._session.project), Text("Open questions"))

@@ -223,20 +223,20 @@ class StepRail(QWidget):
     def _is_untouched(self, step: WizardStep) -> bool:
         """Return whether the project is new, and so must not greet the user with an error."""
         session = self._session
-        return not session.project.can_be_sized and not session.drafts and session.visited <= {step.id}
+        return not session.project.can_be_sized and not session.drafts and session.navigation.visited <= {step.id}
 
     def _shown_problems(self, step: WizardStep) -> list[StepProblem]:
         if self._is_untouched(step):
             return []
         problems = step_status.step_problems(self._session, step)
-        if step.id is StepId.OFFER and step.id not in self._session.visited:
+        if step.id is StepId.OFFER and step.id not in self._session.navigation.visited:
             return [problem for problem in problems if problem.blocking]
         return problems
 
     def _state(self, step: WizardStep, problems: Sequence[StepProblem]) -> str:
         if any(problem.blocking for problem in problems):
             return "wrong"
-        is_visited = step.id in self._session.visited
+        is_visited = step.id in self._session.navigation.visited
         # The design's problems follow from answers that the user has given already.
         if problems and (is_visited or _follow_from_sizing(step, problems)):
             return "question"

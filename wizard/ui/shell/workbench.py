@@ -82,7 +82,7 @@ class Workbench(QObject):
         self._import_worker = Worker((), self)
         self._import_worker.result_ready.connect(self._on_pages_imported)
         self.session.bug_found.connect(self._on_bug)
-        self.session.import_requested.connect(self.files.read_inventory)
+        self.session.navigation.import_requested.connect(self.files.read_inventory)
         self.files.cancelled.connect(self._on_cancelled)
         self.files.saver.notice.connect(self._show_status)
         self.exports.exported.connect(self._on_exported)

@@ -280,7 +280,7 @@ class BranchLine(QFrame):
         self.removal_requested.emit(self.shape.names)
 
     def _on_workload(self) -> None:
-        self._session.step_requested.emit(StepId.WORKLOAD)
+        self._session.navigation.step_requested.emit(StepId.WORKLOAD)
 
 
 def _with_count(names: BranchNames, project: Project, count: int | None) -> Project:

@@ -39,9 +39,9 @@ class FigureExplainer(QObject):
         figure = self.sender()
         assert isinstance(figure, FigureButton)
         if figure.key == "price":  # the items explain it, by their names
-            self._session.offer_tab = "prices"
+            self._session.navigation.offer_tab = "prices"
             self._session.order_changed.emit()
-            self._session.step_requested.emit(StepId.OFFER)
+            self._session.navigation.step_requested.emit(StepId.OFFER)
             return
         if self.popup is None:
             self.popup = ExplanationPopup(self._owner.parentWidget() or self._owner)

@@ -35,7 +35,7 @@ class MissingResultCard(Card):
         self.add(self._reason_label)
         row = QHBoxLayout()
         self.rate_button = create_button(tr("Enter the exchange rate …"), name="missing-rate")
-        self.rate_button.clicked.connect(session.prices_requested)
+        self.rate_button.clicked.connect(session.navigation.prices_requested)
         row.addWidget(self.button)
         row.addWidget(self.rate_button)
         row.addStretch(1)
