@@ -141,7 +141,7 @@ def test_no_control_raises(person, caplog, example, mode, steps):
             walker.page(step)
     finally:
         menu_timer.stop()
-    person.session.set_order(kinds=("pdf", "xlsx"))
+    person.session.documents.set_order(kinds=("pdf", "xlsx"))
     if not person.session.plain:
         person.open_document()
     person.press("Ctrl+E")

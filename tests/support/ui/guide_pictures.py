@@ -250,6 +250,6 @@ def _tender_pictures(window: MainWindow) -> Iterator[GuidePicture]:
         wait_while(lambda: tool.busy or tool.waiting, _PRICING_TIMEOUT_MS)
         wait_for_tool(tool)
         yield GuidePicture("price-schedule", tool)
-    window.session.schedule_path = None
+    window.session.tender.schedule_path = None
     tool.reject()
     wait_for_tool(tool)

@@ -118,7 +118,7 @@ def _branding_states(window: MainWindow) -> Iterator[tuple[str, ToolDialog]]:
 
 
 def _tender_states(window: MainWindow) -> Iterator[tuple[str, ToolDialog]]:
-    window.session.requirements_path = None
+    window.session.tender.requirements_path = None
     window.tools.open_tender()
     tool = cast("TenderTool", window.tools.current)
     wait_for_tool(tool)
@@ -139,6 +139,6 @@ def _tender_states(window: MainWindow) -> Iterator[tuple[str, ToolDialog]]:
         tool.handle_files([write_town_form(Path(folder) / "prices.xlsx")])
         wait_for_tool(tool)
         yield "tender-schedule", tool
-    window.session.requirements_path = window.session.schedule_path = None
+    window.session.tender.requirements_path = window.session.tender.schedule_path = None
     tool.reject()
     wait_for_tool(tool)

@@ -128,7 +128,7 @@ def test_costs_leave_the_screen_with_one_switch_and_never_reach_an_export(person
     person.fill("offer.margin_percent", "20")
     open_totals(person)
     assert "Margin 20" in person.words()
-    person.session.set_order(kinds=("xlsx",))
+    person.session.documents.set_order(kinds=("xlsx",))
     open_documents(person)
     for key, button, is_internal in (("documents", "save-draft", False), ("prices", "export-costing", True)):
         click_tab(person, key)

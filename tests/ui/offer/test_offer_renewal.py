@@ -34,7 +34,7 @@ def test_expired_revision_is_exported_as_sent_and_renewed_as_the_next(open_windo
     offer = services.make_offer(draft, services.size(draft, DAY), on=DAY, view="customer")
     person = open_window(services, Answers(directory=tmp_path))
     person.session.open(freeze_revision(draft, offer, ENGLISH), None)
-    person.session.set_order(kinds=("json",))
+    person.session.documents.set_order(kinds=("json",))
     person.go(StepId.OFFER)
     person.wait()
     open_documents(person)

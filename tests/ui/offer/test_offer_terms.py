@@ -295,7 +295,7 @@ def test_the_window_exports_the_same_formats_as_the_quote_command(
     assert b"ETSI.CAdES.detached" in content
     assert b"rackwright.json" not in content
     assert json.loads(written[".json"].read_bytes()) == offer_json(person.session.project, language_code="de")
-    assert person.session.order.passphrase == ""
+    assert person.session.documents.order.passphrase == ""
     # A wrong passphrase writes no new files; without a passphrase the export does not start.
     before = {path: path.stat().st_mtime_ns for path in written.values()}
     person.answers.phrase = "wrong"

@@ -62,7 +62,7 @@ def test_the_amber_row_leads_to_the_form_and_the_offer_follows(seller):
 def test_a_bill_names_its_list_without_an_alarm(seller):
     open_documents(seller)
     seller.session.documents.choose("bill")
-    seller.session.order_changed.emit()
+    seller.session.documents.order_changed.emit()
     row = prices_row(seller)
     assert not row._mark.isVisible()
     assert row._title.property("level") != "warning"

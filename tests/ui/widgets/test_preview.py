@@ -145,11 +145,11 @@ def test_opening_a_project_clears_the_state_of_the_previous_one(person: Person, 
     """Its pages, chosen topology, filter, export folder and tender are cleared immediately."""
     documents = open_documents(person)
     person.qtbot.waitUntil(lambda: bool(_visible_pages(documents.preview)), timeout=60_000)
-    person.session.requirements_path = tmp_path / "tender.csv"
+    person.session.tender.requirements_path = tmp_path / "tender.csv"
     person.window.exports._send_folder = tmp_path
     person.session.open(new_project("en"), None)
     assert not _visible_pages(documents.preview)
-    assert person.session.requirements_path is None
+    assert person.session.tender.requirements_path is None
     assert person.window.exports.send_folder is None
     person.rest()
     text = person.words()

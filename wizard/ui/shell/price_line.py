@@ -63,7 +63,7 @@ class OfferTotalLabel(ElidedLabel):
         self.setAlignment(Qt.AlignmentFlag.AlignCenter)
         self._session = session
         self._dimmer = Dimmer(session, self)
-        for signal in (session.assessed, session.order_changed, session.replaced):
+        for signal in (session.assessed, session.documents.order_changed, session.replaced):
             signal.connect(self._update_text)
         self._update_text()
 

@@ -183,7 +183,7 @@ class StepRail(QWidget):
         self.autosave_label.setObjectName("saved")
         column.addWidget(self.autosave_label)
         session.state_changed.connect(self.refresh)
-        session.order_changed.connect(self.refresh)
+        session.documents.order_changed.connect(self.refresh)
         session.result_outdated.connect(self.refresh)
         self.refresh()
 

@@ -72,7 +72,7 @@ class BidChecklist(ScrollPage):
         self.annex = QCheckBox(tr("With technical annex"))
         self.annex.setObjectName("with-annex")
         self.annex.setAccessibleName(self.annex.text())
-        self.annex.setChecked(session.bid is not None and session.bid.with_annex)
+        self.annex.setChecked(session.tender.bid is not None and session.tender.bid.with_annex)
         self.files.add(self.annex)
         self.enclosed = LineCard(tr("Usually enclosed"), tr("you add these"))
         self._enclosures = create_label("", wrap=True)

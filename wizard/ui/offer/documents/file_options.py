@@ -152,7 +152,7 @@ class FileOptions(QWidget):
     # --- changes ------------------------------------------------------------------------------------------------------
 
     def _change(self, **changes: Any) -> None:
-        self._session.change_selected_order(**changes)
+        self._session.documents.change_selected_order(**changes)
 
     def _on_kind_toggled(self) -> None:
         self._change(kinds=tuple(kind for kind in FILE_KINDS if self.kind_checkboxes[kind].isChecked()))
@@ -176,7 +176,7 @@ class FileOptions(QWidget):
 
     def show_order(self, why_only_formats: str = "") -> None:
         """Show the order; with ``why_only_formats``, that sentence replaces chapters and further options."""
-        order = self._session.selected_order
+        order = self._session.documents.selected_order
         mode = self._session.project.offer.mode
         for name, field in self._contents.items():
             field.refresh()

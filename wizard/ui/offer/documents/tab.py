@@ -105,7 +105,7 @@ class DocumentsTab(OfferTab):
         self.footer.main_button.clicked.connect(self._on_main_action)
         self.preview.bid_built.connect(self._on_bid_built)
         self.card.prices.gap_notice.checked.connect(self._on_gap_checked)
-        self.session.order_changed.connect(self.stop_waiting)
+        self.session.documents.order_changed.connect(self.stop_waiting)
         self.session.state_changed.connect(self._on_state_changed)
         self.session.project_changed.connect(self._on_project_changed)
 
@@ -201,13 +201,13 @@ class DocumentsTab(OfferTab):
             yield OpenPoint("inputs", Text("Check the requirements"), problems)
         if reasons := self._tender_blockers():
             yield OpenPoint("tender", Text("Settle the requirements"), reasons)
-        if (missing := describe_missing_offer(session.offer_order)) is not None:
+        if (missing := describe_missing_offer(session.documents.offer_order)) is not None:
             yield OpenPoint("files", Text("Choose a format"), (missing,))
 
     def _tender_blockers(self) -> tuple[Text, ...]:
         project = self.session.project
         has_answers = project.tender or project.tender_schedule.confirmed
-        if project.offer.mode == "tender" and has_answers and self.session.bid is None:
+        if project.offer.mode == "tender" and has_answers and self.session.tender.bid is None:
             return (Text("Open the buyer’s list in the tender tool and continue there, to send your answers too."),)
         if self._bid is None or self._bid[0] != project:
             return ()
@@ -218,7 +218,7 @@ class DocumentsTab(OfferTab):
 
     def _show_footer(self) -> None:
         offer = self._offer
-        kinds = self.session.selected_order.kinds
+        kinds = self.session.documents.selected_order.kinds
         is_sent = self._is_offer and offer is not None and not offer.draft
         hint = ""
         if not self._is_offer:

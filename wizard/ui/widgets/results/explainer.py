@@ -40,7 +40,7 @@ class FigureExplainer(QObject):
         assert isinstance(figure, FigureButton)
         if figure.key == "price":  # the items explain it, by their names
             self._session.navigation.offer_tab = "prices"
-            self._session.order_changed.emit()
+            self._session.documents.order_changed.emit()
             self._session.navigation.step_requested.emit(StepId.OFFER)
             return
         if self.popup is None:
