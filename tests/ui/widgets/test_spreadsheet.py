@@ -70,7 +70,7 @@ def test_rows_are_sorted_with_unknown_values_last(person: Person) -> None:
     middle = QPoint(header.sectionViewportPosition(iops) + 10, header.height() // 2)
     QTest.mouseDClick(header.viewport(), Qt.MouseButton.LeftButton, Qt.KeyboardModifier.NoModifier, middle)
     assert guest_names(person)[:2] == ["charlie", "echo"]
-    person.session.drop_draft(f"{GROUPS_PATH}.{guest_names(person).index('delta')}.memory")
+    person.session.drafts.drop(f"{GROUPS_PATH}.{guest_names(person).index('delta')}.memory")
     for _ in range(3):
         person.press("Ctrl+Z")
     assert guest_names(person)[0] == "delta"

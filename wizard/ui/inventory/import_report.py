@@ -13,6 +13,7 @@ from wizard.flow.inventory.marks import with_notes_settled
 from wizard.flow.inventory.migration_obstacles import migration_summary
 from wizard.model.inputs.stored_inventory import ImportNote, StoredInventory
 from wizard.model.values.text import Text
+from wizard.ui.state.inventory_imports import last_import
 from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import localise, tr
 from wizard.ui.widgets.base import clear_layout, create_button, create_label
@@ -69,7 +70,7 @@ class ImportReport(QWidget):
         self.setVisible(inventory is not None)
         if inventory is None or inventory is self._shown:
             return
-        self._shown, last = inventory, self._session.last_import()
+        self._shown, last = inventory, last_import(self._session.imports, self._session.project)
         self.columns_button.setVisible(last is not None and any(table.columns for table in last.machines.tables))
         counts = tr("{n:VM|VMs} from {files}", n=len(inventory.vms), files=", ".join(inventory.files)[:200])
         self._summary.setText(" · ".join((counts, *map(localise, migration_summary(inventory.vms)))))

@@ -10,6 +10,7 @@ from PySide6.QtWidgets import QFrame, QHBoxLayout, QPushButton, QVBoxLayout, QWi
 
 from wizard.model.imported.column_meanings import KEEP_ROWS, ColumnMeaning
 from wizard.model.inputs.stored_inventory import ImportNote
+from wizard.ui.state.inventory_imports import last_import
 from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import escape_tooltip, tr
 from wizard.ui.widgets.base import clear_layout, create_button, create_label, set_checked_silently
@@ -26,7 +27,7 @@ _MAX_NAME_CHARS: Final = 24
 
 def latest_list(session: Session, note: ImportNote | None = None) -> MachineList | None:
     """Return the hand-kept list that can be read again; with a note, only if the note is about that list."""
-    imported = session.last_import()
+    imported = last_import(session.imports, session.project)
     inventory = session.project.inventory
     if imported is None or inventory is None or not imported.machines.hand_kept_tables:
         return None

@@ -25,7 +25,7 @@ def apply_regrouping(session: Session, regroup: Regrouping, name: Text) -> None:
     if session.drafts and is_regrouped:
         rows = {key: row for row, group in enumerate(after.workload.groups) for key in _row_keys(group)}
         moves = {row: rows.get(_row_keys(group)[0]) for row, group in enumerate(before.workload.groups)}
-        session.move_drafts("workload.groups", moves)
+        session.drafts.move_rows("workload.groups", moves)
     session.apply_change(after, name)
 
 

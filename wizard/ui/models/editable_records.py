@@ -156,7 +156,7 @@ class EditableRecordsModel(BaseTableModel[_Record, EditableColumn]):
         except INPUT_ERRORS as error:
             self.session.store_draft(key, InputDraft(str(value), describe_input_error(error), name))
         else:
-            self.session.drop_draft(key)
+            self.session.drafts.drop(key)
             if is_changed:
                 self.session.apply_change(project, step or name, None if step is None else self.path)
         self.dataChanged.emit(index, index)

@@ -152,7 +152,7 @@ class RowsModel(BaseTableModel[BaseModel, EditableColumn]):
         except INPUT_ERRORS as error:
             self._keep_draft(key, row, column, str(value), describe_input_error(error))
         else:
-            self.session.drop_draft(key)
+            self.session.drafts.drop(key)
             self.session.apply_change(project, self._cell_label(row, column))
         if persistent.isValid():
             self.dataChanged.emit(
@@ -180,7 +180,7 @@ class RowsModel(BaseTableModel[BaseModel, EditableColumn]):
         if self.session.drafts:
             moved: dict[int, int | None] = dict.fromkeys(range(len(self._records)))
             moved.update({old: new for new, old in enumerate(row_indices)})
-            self.session.move_drafts(self.path, moved)
+            self.session.drafts.move_rows(self.path, moved)
 
     def create_cell_parser(self) -> Callable[[EditableColumn, str], Any]:
         """Return a parser for pasted cells that uses the current options and raises an input error on failure."""

@@ -87,7 +87,7 @@ class SellerTextEditor(FormField):
         except INPUT_ERRORS as error:
             self.session.store_draft(self.path, InputDraft(text, describe_input_error(error), self.name))
         else:
-            self.session.drop_draft(self.path)
+            self.session.drafts.drop(self.path)
             self.session.apply_change(project, self.name, self.path)
         self.refresh()
 
@@ -100,7 +100,7 @@ class SellerTextEditor(FormField):
         self.apply_value(self._written_now(self.value().text))
 
     def _discard(self) -> None:
-        self.session.drop_draft(self.path)
+        self.session.drafts.drop(self.path)
         self.apply_value(None)
         self.refresh()
         self.edit.setFocus()

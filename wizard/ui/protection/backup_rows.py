@@ -234,7 +234,7 @@ class BackupRows(QWidget):
         purchase = _PURCHASES[key]
         if purchase in RETENTIONS:
             for path in fields.RETENTION_PATHS:
-                self._session.drop_draft(path)
+                self._session.drafts.drop(path)
             self._selects_custom = False
         self._choose(purchase)
 

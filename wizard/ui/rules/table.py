@@ -106,6 +106,6 @@ class RulesCard(Card):
     def _on_reset(self) -> None:
         rule = self.table.current_record()
         self.table.setFocus()
-        self._session.drop_draft(self.model.draft_key(rule, VALUE_COLUMN))
+        self._session.drafts.drop(self.model.draft_key(rule, VALUE_COLUMN))
         self._session.apply_change(with_rule_value(self._session.project, rule, None), Text("Rule reset"))
         self.refresh()

@@ -60,15 +60,15 @@ class BranchList(QWidget):
         session = self._session
         if len(shapes) != len(self.lines):
             numbers = {shape.names: number for number, shape in enumerate(shapes)}
-            session.move_drafts(
+            session.drafts.move_rows(
                 BRANCH_PATH, {old: numbers.get(line.shape.names) for old, line in enumerate(self.lines)}
             )
             session.state_changed.emit()
         for number, shape in enumerate(shapes):
             if not shape.has_vm_fields:
-                session.drop_draft(f"{BRANCH_PATH}.{number}.vms")
+                session.drafts.drop(f"{BRANCH_PATH}.{number}.vms")
             if not shape.has_count:
-                session.drop_draft(f"{BRANCH_PATH}.{number}.count")
+                session.drafts.drop(f"{BRANCH_PATH}.{number}.count")
 
     def _rebuild(self, shapes: list[LineShape]) -> None:
         clear_layout(self._column)

@@ -106,7 +106,7 @@ class EquipmentList(QWidget):
     def _drop_orphaned_drafts(self, count: int) -> None:
         orphans = [row for row, _ in self._drafts_by_row() if row >= count]
         if orphans:
-            self._session.move_drafts(self._kind.path, dict.fromkeys(orphans))
+            self._session.drafts.move_rows(self._kind.path, dict.fromkeys(orphans))
             self._session.state_changed.emit()
 
     def _wanted_rows(self, count: int) -> set[int]:
@@ -194,9 +194,9 @@ class EquipmentList(QWidget):
         self._close_details()
         self.rows[max((row for row in self.rows if row < number), default=number)].focus_first_field()
         if number == count:
-            session.drop_draft(kind.new_path)
+            session.drafts.drop(kind.new_path)
         else:
-            session.move_drafts(kind.path, {number: None} | {row: row - 1 for row in range(number + 1, count)})
+            session.drafts.move_rows(kind.path, {number: None} | {row: row - 1 for row in range(number + 1, count)})
             title = Text("{table}: row removed", table=kind.title)
             session.apply_change(without_equipment_row(session.project, kind.path, number), title)
         self.refresh()

@@ -127,7 +127,7 @@ class ExistingSwitches(QFrame):
     def _choose(self, key: str) -> None:
         session = self._session
         self.segments.buttons[key].setFocus()  # A screen reader toggles it while the focus is still in a field.
-        session.drop_draft(SPEED_PATH)
+        session.drafts.drop(SPEED_PATH)
         if key != _OTHER and _SPEEDS[key] != session.project.existing.switch_gbps:
             change = speed_change(_SPEEDS[key])
             session.end_edit()

@@ -105,7 +105,7 @@ class LayoutChoice(Card):
         layouts = remaining if "single" in remaining else site_layouts(before) - remaining - {"single"}
         for layout in layouts:
             for path in [path for path in self._session.drafts if path.startswith(_DRAFT_PREFIXES[layout])]:
-                self._session.drop_draft(path)
+                self._session.drafts.drop(path)
 
     def choose(self, project: Project, title: Text) -> None:
         """Make a project with another layout the current one."""

@@ -170,7 +170,7 @@ class CurrencyField(FormField):
                 errors = {"code": describe_input_error(error)}
             else:
                 for name in texts:
-                    self.session.drop_draft(f"{self.path}.{name}")
+                    self.session.drafts.drop(f"{self.path}.{name}")
                 self.session.apply_change(project, self.name, self.path)
                 self._conversion = _Conversion(
                     origin, self.session.project, bool(values) and not project.offer.currency

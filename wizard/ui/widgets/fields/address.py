@@ -47,6 +47,6 @@ class AddressField(FormField):
         except INPUT_ERRORS as error:
             self.session.store_draft(self.path, InputDraft(text, describe_input_error(error), self.name))
         else:
-            self.session.drop_draft(self.path)
+            self.session.drafts.drop(self.path)
             self.session.apply_change(project, self.name, self.path)
         self.refresh()

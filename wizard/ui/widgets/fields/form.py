@@ -271,7 +271,7 @@ class LineField(FormField):
 
     def _commit_value(self, value: Any) -> None:
         project = self.project_with_value(value)
-        self.session.drop_draft(self.path)
+        self.session.drafts.drop(self.path)
         self.session.apply_change(project, self.name, self.path)
         self._show_validation("")
 

@@ -167,9 +167,9 @@ class RecordFields(QObject):
         session = self.session
         texts = {key: field.entered_text().replace(_SEPARATOR, " ") for key, field in self.fields.items()}
         attempt = self._form.attempt(session.project, texts)
-        session.drop_draft(field_path)  # A recovery copy of version 0.8.0 has a draft for each cell.
+        session.drafts.drop(field_path)  # A recovery copy of version 0.8.0 has a draft for each cell.
         if attempt.project is not None:
-            session.drop_draft(self._draft_path(session.project))
+            session.drafts.drop(self._draft_path(session.project))
             session.apply_change(attempt.project, self._form.name, field_path)
         else:
             message = tr("a row is incomplete") if attempt.is_incomplete else attempt.message

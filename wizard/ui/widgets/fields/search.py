@@ -136,7 +136,7 @@ class SearchField(LineField):
 
     def _on_activated(self, index: int) -> None:
         value = self.combo.itemData(index)
-        self.session.drop_draft(self.path)
+        self.session.drafts.drop(self.path)
         self.apply_value(value)
         self._show_validation("")
 

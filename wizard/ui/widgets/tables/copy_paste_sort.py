@@ -210,7 +210,7 @@ class SpreadsheetController(QObject):
 
         def apply_result(pasted: PasteResult) -> None:
             for key in keys:
-                model.session.drop_draft(key)
+                model.session.drafts.drop(key)
             self._apply_paste(pasted)
 
         self._run_row_task(
@@ -265,7 +265,7 @@ class SpreadsheetController(QObject):
             for path, draft in drafts.items():
                 session.store_draft(path, draft)
         else:
-            session.store_drafts(drafts)
+            session.drafts.store_with_change(drafts)
         self.changed.emit()
 
     def _selected_columns(self) -> Sequence[EditableColumn]:

@@ -202,4 +202,4 @@ class RejectedInputNotice(QWidget):
             self.notice.set_message("blocker", tr("Not applied; the offer is unchanged"), "\n".join(lines))
 
     def _on_discard(self) -> None:
-        self._session.drop_drafts(self._path)
+        self._session.drafts.drop_below(self._path)
