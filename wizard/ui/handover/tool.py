@@ -24,6 +24,7 @@ from wizard.ui.handover.as_built import AsBuiltPage
 from wizard.ui.handover.entries import REMARK_COLUMN, VALUE_COLUMN, HandoverEntriesModel
 from wizard.ui.handover.waves import WavesPage
 from wizard.ui.runtime.scheduler import WorkSteps
+from wizard.ui.state.amendments import store_offer_number
 from wizard.ui.state.services import error_lines
 from wizard.ui.state.session import Session
 from wizard.ui.text import i18n
@@ -258,7 +259,7 @@ class HandoverTool(ToolDialog):
             return services.run_task(partial(write_handover, plan, folder, language))
 
         self._write_in_background(folder, write_files)
-        self.session.store_offer_number(offer.number)
+        store_offer_number(self.session, offer.number)
 
     def _write_protocol(self) -> None:
         folder = self.dialogs.ask_folder(self, tr("Acceptance report folder"))

@@ -1,0 +1,39 @@
+"""What the window records in a project by itself. It is no edit, so undo does not remove it."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import TYPE_CHECKING
+
+from wizard.model.inputs.revisions import is_unchanged_since_sent
+
+if TYPE_CHECKING:
+    from wizard.model.inputs.project import Project
+    from wizard.model.inputs.tender import Requirement
+    from wizard.ui.state.session import Session
+
+
+def store_offer_number(session: Session, number: str) -> None:
+    """Store the number under which the offer was exported."""
+    if not session.project.offer.number:
+        from wizard.flow.offer.offer_number import with_offer_number
+
+        session.amend(lambda project: with_offer_number(project, number))
+
+
+def store_workload_date(session: Session) -> None:
+    """Date the workload figures today, unless they or a sent revision have a date."""
+    if session.project.workload_date is None:
+        today = session.services.today()
+        session.amend(lambda project: project.with_workload_date(project.workload_date or today))
+
+
+def store_answer_hardware(session: Session, hardware: str, requirements: Sequence[Requirement] = ()) -> None:
+    """Record the hardware of the manual tender answers that have none. A sent revision stays as it is."""
+    from wizard.tender.confirmation import record_hardware
+
+    def record(project: Project) -> Project:
+        return project if is_unchanged_since_sent(project) else record_hardware(project, hardware, requirements)
+
+    if record(session.project) is not session.project:
+        session.amend(record)
