@@ -50,7 +50,7 @@ def test_cancelling_leaves_no_result_until_the_next_change(open_window, monkeypa
     bar.cancel_button.click()
     wait_while(lambda: session.busy)
     assert (session.assessment, bar.isVisible()) == (None, False)
-    assert "cancelled" in session.sizing_error_text()
+    assert "cancelled" in session.sizing.error_text()
     session.apply_change(with_answer(session.project, "title", "Short"), Text("Title"))
     wait_while(lambda: session.busy)
     assert session.assessment is not None

@@ -93,7 +93,7 @@ def test_notices_neither_cut_the_picture_nor_hide_the_budget(person):  # noqa: F
         person.click(person.found(QPushButton, "plus-nodes_per_site"))
         person.wait()
     wait_for_prices(person)
-    assert person.session.project_before_edits is unedited
+    assert person.session.sizing.project_before_edits is unedited
     assert page.picture.board.verticalScrollBar().maximum() == 0
     assert page.verticalScrollBar().maximum() == 0
     assert sum(row.isVisible() for row in page.notices.rows) <= 1

@@ -195,7 +195,7 @@ def test_the_price_of_an_earlier_project_is_never_applied(open_window):
     edited = with_answers(person.session.project, {"workload.groups.0.count": 6})
     person.session.apply_change(edited, outdated.title)
     for _ in range(2):  # before and after the edit has been sized
-        person.session.apply_priced(outdated)
+        person.session.clicks.apply_priced(outdated)
         person.wait()
         assert person.session.project is edited
 
@@ -203,9 +203,9 @@ def test_the_price_of_an_earlier_project_is_never_applied(open_window):
 @pytest.mark.slow
 def test_the_first_vms_end_the_message_that_there_are_none(open_window):
     person, _ = open_project(open_window, StepId.WORKLOAD, workload={})
-    assert person.session.faults
+    assert person.session.sizing.faults
     person.session.apply_change(project(), Text("VMs"))
-    assert person.session.faults == ()
+    assert person.session.sizing.faults == ()
 
 
 @pytest.mark.slow

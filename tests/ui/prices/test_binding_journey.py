@@ -222,7 +222,7 @@ def test_amounts_entered_before_the_first_list_in_dollars_are_converted(person, 
     tool = open_list(person, write_list(tmp_path / "list.csv", mixed_rows(), "USD"))
     person.click(tool.price_list.use_button)
     user.wait()
-    assert person.session.lacks_rate
+    assert person.session.sizing.lacks_rate
     assert person.session.project.offer.positions[-1].unit_net == 100
     user.click("close-tool")
     user.click(f"step-{StepId.OFFER}")

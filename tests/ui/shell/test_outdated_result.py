@@ -70,7 +70,7 @@ class HeldSizing:
         self._released.clear()
         try:
             session.apply_change(project, Text("Count"))
-            assert wait_while(lambda: not session.is_result_outdated)
+            assert wait_while(lambda: not session.sizing.is_outdated)
             self.person.rest()
             yield
         finally:

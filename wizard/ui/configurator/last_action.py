@@ -82,7 +82,7 @@ class LastActionLine(QFrame):
         session = self._session
         if self._edit is not session.project:
             return None
-        before = session.result_before_last_action()
+        before = session.sizing.result_before_last_action()
         assessment = session.assessment
         if before is None or assessment is None or session.assessed_project is not session.project:
             return None

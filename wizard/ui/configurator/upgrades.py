@@ -48,7 +48,7 @@ class UpgradeRow(QWidget):
 
     def _on_add(self) -> None:
         assert self.change is not None
-        self._session.apply_priced(self.change)
+        self._session.clicks.apply_priced(self.change)
 
 
 class UpgradesCard(Card):

@@ -164,7 +164,7 @@ class VmChoiceDialog(QDialog):
         self.setMinimumHeight(max(self.minimumHeight(), self._column.totalHeightForWidth(self.width())))
 
     def _show_pending(self) -> None:
-        error = self._session.sizing_error_text()
+        error = self._session.sizing.error_text()
         self.total.setText("…" if self._has_ticks() and not error else "")
         show_text(self.obstacle, error)
         show_text(self.warnings, "")

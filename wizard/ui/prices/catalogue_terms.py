@@ -63,7 +63,7 @@ class CatalogueTerms(QWidget):
         """Show the edited catalogue's terms, and only the actions that it needs."""
         catalogue = self._editor.catalogue
         today = self._today()
-        self.rates.show_rates(self._session.missing_rates)
+        self.rates.show_rates(self._session.sizing.missing_rates)
         self.discount.setText(DecimalCodec().to_text(reseller_discount(catalogue), i18n.current_language()))
         self.error.clear()
         self.renew_button.setVisible(bool(catalogue.subscriptions))

@@ -146,7 +146,7 @@ class BackupRows(QWidget):
         return {**dict.fromkeys(awaited), **self.list_pricer.prices, **self._segment_prices}
 
     def _show_choices(self) -> None:
-        if self._session.has_pending_clicks:
+        if self._session.clicks.are_pending:
             return  # A segment that was just clicked would be cleared again.
         state = self._shown_state()
         prices = self._prices()
@@ -220,7 +220,7 @@ class BackupRows(QWidget):
         """Take a fixed backup server out of the offer once a product is named; the answers alone would leave it."""
         session = self._session
         is_replaced = session.project.backup_product and BACKUP_PART in session.project.fixed_parts
-        if is_replaced and not session.has_pending_clicks:
+        if is_replaced and not session.clicks.are_pending:
             session.choose(partial(price_choice, OWN_PRODUCT))
 
     def _on_segment_chosen(self, key: str) -> None:
@@ -240,7 +240,7 @@ class BackupRows(QWidget):
 
     def _choose(self, purchase: BackupPurchase) -> None:
         session = self._session
-        if session.has_pending_clicks or not self.stored_state().is_settled(purchase):
+        if session.clicks.are_pending or not self.stored_state().is_settled(purchase):
             if session.assessment is None:
                 answers = purchase.answers(session.project, None) or {}
                 session.end_edit()

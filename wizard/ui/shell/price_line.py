@@ -37,7 +37,7 @@ class EstimateLabel(ElidedLabel):
         estimate = None if assessment is None else estimate_price(assessment)
         without_change = text = ""
         if assessment is not None and estimate is not None:
-            before = self._session.result_before_last_edit()
+            before = self._session.sizing.result_before_last_edit()
             without_change = localise(running_estimate(assessment, estimate))
             text = localise(running_estimate(assessment, estimate, None if before is None else estimate_price(before)))
         self.setText(text)

@@ -209,7 +209,7 @@ class StepRail(QWidget):
             if is_on_design and [problem.field for problem in problems] == [BUDGET_VERDICT]:
                 note = subtitle  # That page states the excess beside its price.
             reason = "\n".join(localise(problem.text) for problem in problems)
-            if session.is_result_outdated and self._has_result_in_note(button.step, problems):
+            if session.sizing.is_outdated and self._has_result_in_note(button.step, problems):
                 note = localise(UPDATING)
                 reason = ""
             button.show_state(state, note, reason, current=index == self._current)

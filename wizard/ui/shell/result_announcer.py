@@ -53,7 +53,7 @@ class ResultAnnouncer(QObject):
         # In plain mode the estimate line makes the announcement.
         if self._announced != previous and not self._session.plain:
             message = localise(
-                self._describe_result(self._session.result_before_last_edit())
+                self._describe_result(self._session.sizing.result_before_last_edit())
             ) or explain_missing_result(self._session, tr("No result yet"))
             announce(message, topic="sizing")
 

@@ -274,7 +274,7 @@ class BranchLine(QFrame):
     def _on_accept_loss(self) -> None:
         if self._replication is not None:
             self.restart.checkbox.setFocus()  # The link disappears.
-            self._session.apply_priced(self._replication)
+            self._session.clicks.apply_priced(self._replication)
 
     def _on_remove(self) -> None:
         self.removal_requested.emit(self.shape.names)

@@ -58,7 +58,7 @@ class RestartTick(QWidget):
         answer = restart_answer(project, self._names)
         has_vms = any(site_guest_count(project, name) for name in self._names)
         self.checkbox.setEnabled(has_vms)
-        if not self._session.has_pending_clicks:
+        if not self._session.clicks.are_pending:
             self.checkbox.setTristate(answer == "mixed")
             self.checkbox.setCheckState(_STATES[answer])
         scope = []

@@ -44,9 +44,9 @@ def step_problems(session: Session, step: WizardStep) -> list[StepProblem]:
                 Text("{line}", line=describe_field_error(line, i18n.current_language())),
                 blocking=True,
             )
-            for line in session.faults
+            for line in session.sizing.faults
             if _is_shown_at(session, line, step) and not _has_blocking_step(session)
-            if not session.lacks_rate or line.startswith("budget.")
+            if not session.sizing.lacks_rate or line.startswith("budget.")
         ]
     return result
 

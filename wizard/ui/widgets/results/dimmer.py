@@ -33,7 +33,7 @@ class Dimmer(QWidget):
 
     def refresh(self) -> None:
         """Dim the parent if the session's result is outdated, and otherwise stop dimming it."""
-        if self._session.is_result_outdated:
+        if self._session.sizing.is_outdated:
             self._parent.installEventFilter(self)
             self.setGeometry(self._parent.rect())
             self.raise_()

@@ -13,12 +13,12 @@ from wizard.ui.widgets.base import Card, create_button, create_label
 
 def is_first_result_pending(session: Session) -> bool:
     """Return whether the project can be sized and its first assessment is still being computed."""
-    return session.assessment is None and session.busy and not session.faults and session.project.can_be_sized
+    return session.assessment is None and session.busy and not session.sizing.faults and session.project.can_be_sized
 
 
 def explain_missing_result(session: Session, fallback: str) -> str:
     """Return why there is no result: an error, a running computation, or else ``fallback``."""
-    return session.sizing_error_text() or (tr("Calculating …") if is_first_result_pending(session) else fallback)
+    return session.sizing.error_text() or (tr("Calculating …") if is_first_result_pending(session) else fallback)
 
 
 class MissingResultCard(Card):
@@ -44,7 +44,7 @@ class MissingResultCard(Card):
     def show_reason(self, reason: str) -> None:
         """Show why there is no result."""
         self._reason_label.setText(reason)
-        self.rate_button.setVisible(self._session.lacks_rate)
+        self.rate_button.setVisible(self._session.sizing.lacks_rate)
         blocked = step_status.first_blocked_step(self._session)
         self.button.setVisible(blocked is not None)
         if blocked is not None:
