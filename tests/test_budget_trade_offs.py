@@ -13,9 +13,11 @@ from wizard.flow.export.copies import CopyChoice, copy_offer
 from wizard.flow.offer.currency import change_currency
 from wizard.flow.offer.customer_view import customer_project
 from wizard.flow.project.concessions import holds_concessions
-from wizard.flow.results.outcome import describe_budget_effect, offered_concessions
+from wizard.flow.project.site_layout import with_main_layout
+from wizard.flow.results.outcome import describe_budget_effect, describe_released_trade_offs, offered_concessions
 from wizard.flow.scenarios.budget_answer import answer_budget
 from wizard.flow.scenarios.failure_levels import describe_card, price_failure_levels, price_level
+from wizard.flow.scenarios.site_choices import layout_change
 from wizard.model.inputs.answers import with_answers
 from wizard.model.inputs.offer_terms import OfferCurrency
 from wizard.model.inputs.revisions import is_unchanged_since_sent
@@ -244,3 +246,49 @@ def test_reused_servers_hold_their_trade_offs_and_show_the_way_back():
     assert deal.answer(PREMIUM).parts() == parts
     assert deal.answer({"preferences.subscription": None}).send().total == total
     assert [str(text) for text in trade_offs(deal.answer({COUNT: 91}))] == ["less support"]
+
+
+def fitted_stretch_cluster():
+    """Return 19 VMs in two rooms, cut to a budget for which one site needs no trade-off."""
+    deal = deal_of(workload__groups=vm_groups((19, 4, 16, 220)))
+    one_site_total = deal.total
+    deal.apply(with_main_layout(deal.project, "rooms", ENGLISH))
+    deal.answer({"budget.net": int(deal.total * 85 / 100)}).fit()
+    assert offered_concessions(deal.assessment)
+    assert one_site_total < deal.project.budget.net
+    return deal, one_site_total
+
+
+@pytest.mark.slow
+def test_trade_offs_end_if_the_recommended_design_for_other_sites_fits():
+    deal, one_site_total = fitted_stretch_cluster()
+    priced = deal.pricer.price(layout_change("single", ENGLISH))
+    deal.apply(priced.project)
+    assert (deal.total, priced.total_net) == (one_site_total, one_site_total)
+    assert "trade-offs no longer apply" in str(describe_budget_effect(deal.assessment))
+    # They do not return with an answer that takes the total over the budget.
+    unlimited = deal_of(workload__groups=vm_groups((19, 4, 16, 220)), backup__tape=True)
+    deal.answer({"backup.tape": True, "preferences.subscription": "premium", "budget.subscription_years": 5})
+    assert deal.total > deal.project.budget.net
+    assert (deal.servers, describe_released_trade_offs(deal.assessment)) == (unlimited.servers, None)
+
+
+@pytest.mark.slow
+def test_trade_offs_stay_if_the_other_sites_need_them_too():
+    deal = sixty_vms(KEEPS_CEPH)
+    before = deal.project_to_edit.budget.concessions
+    deal.apply(with_main_layout(deal.project, "standby", ENGLISH)).answer({"title": "Two sites"})
+    assert (deal.project.budget.concessions.waived, deal.assessment.releases_trade_offs) == (before.waived, False)
+    assert before.waived
+
+
+@pytest.mark.slow
+def test_trade_offs_that_the_budget_does_not_need_are_not_said_to_meet_it():
+    deal, _ = fitted_stretch_cluster()
+    one_site = with_main_layout(deal.project_to_edit, "single", ENGLISH)
+    of_earlier_release = one_site.budget.concessions.model_copy(update={"sites": ""})
+    assessment = SIZER.size(one_site.with_concessions(of_earlier_release), DAY)
+    assert offered_concessions(assessment)
+    for text in (describe_budget_effect(assessment), assessment.recommendation):
+        assert str(text).startswith("To lower the price")
+    assert str(describe_budget_effect(assessment)).endswith("which also fits the budget.")

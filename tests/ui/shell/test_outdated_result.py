@@ -26,7 +26,7 @@ from wizard.model.results.assessment import Assessment
 from wizard.model.values.text import Text
 from wizard.ui.shell import result_announcer
 from wizard.ui.shell.rail import StepButton
-from wizard.ui.state import session as session_module
+from wizard.ui.state import sizing as sizing_module
 from wizard.ui.theme import ThemeMode, colour
 from wizard.ui.widgets.results.dimmer import Dimmer
 
@@ -149,7 +149,7 @@ def test_a_page_that_is_opened_during_the_sizing_is_dimmed(sizing):
 
 
 def test_a_result_within_the_delay_dims_nothing(open_window, monkeypatch):
-    monkeypatch.setattr(session_module, "_OUTDATED_DELAY_MS", 600_000)
+    monkeypatch.setattr(sizing_module, "_OUTDATED_DELAY_MS", 600_000)
     person = HeldSizing(open_window).person
     person.go(StepId.WORKLOAD)
     recorder = PaintRecorder(person.window.view.panel.price)
@@ -159,7 +159,7 @@ def test_a_result_within_the_delay_dims_nothing(open_window, monkeypatch):
 
 
 def test_typing_a_name_dims_nothing_however_long_the_sizing_takes(open_window, monkeypatch):
-    monkeypatch.setattr(session_module, "_OUTDATED_DELAY_MS", 0)
+    monkeypatch.setattr(sizing_module, "_OUTDATED_DELAY_MS", 0)
     person = HeldSizing(open_window).person
     signals = []
     person.session.result_outdated.connect(lambda: signals.append("outdated"))

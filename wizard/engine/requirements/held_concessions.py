@@ -2,9 +2,14 @@
 
 from __future__ import annotations
 
+from hashlib import sha256
+
+from wizard.model.inputs.answers import get_answer
 from wizard.model.inputs.project import Concessions, Project, WorkloadTotals
 from wizard.model.inputs.standard import DEFAULT_STANDARD, NOTHING_LOWERED, LoweredRules
 from wizard.model.values.rulebook import Rulebook
+
+_DIGEST_LENGTH = 16
 
 
 def workload_totals(project: Project) -> WorkloadTotals:
@@ -22,6 +27,21 @@ def workload_totals(project: Project) -> WorkloadTotals:
             vcpus += count * group.vcpus
             memory += count * group.memory
     return WorkloadTotals(vcpus=vcpus, memory_bytes=memory, disk_bytes=disk)
+
+
+def sites_digest(project: Project) -> str:
+    """Return a digest of the sites and of how their loss is met. Their names do not count."""
+    sites = sorted((site.role, site.count) for site in project.sites) or [("data", 1)]
+    protection = None
+    if get_answer(project, "availability.survive_site_loss"):
+        protection = [get_answer(project, f"availability.{name}") for name in ("site_rpo_minutes", "site_rto_minutes")]
+    return sha256(repr((sites, protection)).encode()).hexdigest()[:_DIGEST_LENGTH]
+
+
+def has_other_sites(project: Project) -> bool:
+    """Return whether the sites have changed since the stored trade-offs were chosen. Earlier files do not say."""
+    stored = project.budget.concessions
+    return stored is not None and stored.sites not in ("", sites_digest(project))
 
 
 def has_similar_workload(project: Project, earlier: WorkloadTotals, rules: Rulebook) -> bool:
