@@ -5,10 +5,11 @@ from __future__ import annotations
 from pathlib import Path
 
 from wizard.model.inputs.project import Project
+from wizard.model.inputs.shown_design import ProjectFile
 from wizard.model.values.faults import FileFault, with_fault_source
 from wizard.model.values.text import Text
 from wizard.persistence.files import read_bytes
-from wizard.persistence.projects import read_project
+from wizard.persistence.projects import read_project_file
 from wizard.persistence.sent_files import recover_interrupted_send
 
 _PDF_HEADER_BYTES = 1024
@@ -16,6 +17,11 @@ _PDF_HEADER_BYTES = 1024
 
 
 def open_project(path: Path) -> Project:
+    """Load a project without the design that it showed; see :func:`open_project_file`."""
+    return open_project_file(path).project
+
+
+def open_project_file(path: Path) -> ProjectFile:
     """Load a project, first completing or rolling back any sending of a revision that a crash interrupted.
 
     Raises
@@ -25,19 +31,19 @@ def open_project(path: Path) -> Project:
     """
     content = read_bytes(path)
     if b"%PDF-" not in content[:_PDF_HEADER_BYTES]:
-        project = _read_project_file(path, content)
-        recover_interrupted_send(path, project)
-        return project
+        stored = _read_project_file(path, content)
+        recover_interrupted_send(path, stored.project)
+        return stored
     # The PDF reader is slow to import, and few projects are opened from a PDF.
     from wizard.documents.pdf.attachment import embedded_project
 
     with with_fault_source(path):
-        return read_project(path, embedded_project(content))
+        return read_project_file(path, embedded_project(content))
 
 
-def _read_project_file(path: Path, content: bytes) -> Project:
+def _read_project_file(path: Path, content: bytes) -> ProjectFile:
     try:
-        return read_project(path, content)
+        return read_project_file(path, content)
     except FileFault:
         from wizard.importers.sniffing import sniff_kind  # slow to import
 
