@@ -1,0 +1,77 @@
+"""Note what a draft shows, and tell whether a design has other hardware."""
+
+from __future__ import annotations
+
+from collections import Counter
+
+from wizard.engine.requirements.held_concessions import concessions_apply
+from wizard.flow.project.concessions import with_shown_concessions
+from wizard.flow.project.planning_rules import project_rules
+from wizard.flow.project.stored_hardware import offered_hardware, relaxed_rules
+from wizard.model.inputs.project import Project
+from wizard.model.inputs.revisions import is_unchanged_since_sent
+from wizard.model.inputs.shown_design import ShownDesign
+from wizard.model.parts.catalogue import Subscription
+from wizard.model.parts.configuration import ClusterConfiguration, Configuration, components_of
+from wizard.model.results.assessment import Assessment
+from wizard.model.sales.lost_prices import main_kind
+
+
+def record_design(project: Project, assessment: Assessment) -> ShownDesign | None:
+    """Return the record of what a draft shows. A sent revision needs none, because it stores its result."""
+    design = assessment.chosen
+    if design is None or is_unchanged_since_sent(project):
+        return None
+    lowered = relaxed_rules(design)
+    reveals_cost = any(line.at_cost for line in design.bill)
+    return ShownDesign(
+        date=assessment.priced_on,
+        total_net=None if reveals_cost else assessment.offer_total_net,
+        currency=assessment.currency,
+        configuration=offered_hardware(design),
+        waived=lowered.to_economy,
+        reduced=lowered.to_standard,
+        allows_data_loss=lowered.allows_data_loss,
+        drops_backup_copy=lowered.drops_backup_copy,
+        concessions=with_shown_concessions(project, assessment).budget.concessions,
+    )
+
+
+def with_recorded_concessions(project: Project, shown: ShownDesign | None) -> Project:
+    """Return the project with the trade-offs of its record, unless its budget has been converted since."""
+    if shown is None or shown.concessions is None:
+        return project
+    if not concessions_apply(shown.concessions, project, project_rules(project)):
+        return project
+    return project.with_concessions(shown.concessions)
+
+
+def has_recorded_hardware(assessment: Assessment | None, shown: ShownDesign) -> bool:
+    """Return whether the offered design has the recorded topologies, main parts and subscription levels."""
+    design = None if assessment is None else assessment.chosen
+    if design is None:
+        return False
+    hardware = offered_hardware(design)
+    return hardware == shown.configuration or _outline(hardware) == _outline(shown.configuration)
+
+
+def _outline(hardware: Configuration) -> object:
+    clusters = {cluster.key: _cluster_outline(cluster) for cluster in hardware.clusters}
+    if hardware.backup is None:
+        return clusters
+    return clusters, hardware.backup.server_count, _main_parts(hardware.backup)
+
+
+def _cluster_outline(cluster: ClusterConfiguration) -> object:
+    method = None if cluster.replication is None else cluster.replication.method
+    return cluster.topology, cluster.nodes, method, _main_parts(cluster)
+
+
+def _main_parts(machines: object) -> Counter[str]:
+    """Count the parts by class, so that the seller's product counts as the example part that it stands for."""
+    counts = Counter[str]()
+    for component in components_of(machines):
+        part = component.part
+        if main_kind(part) is not None or isinstance(part, Subscription):
+            counts[part.class_id or part.id] += component.count
+    return counts
