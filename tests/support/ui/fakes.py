@@ -22,7 +22,7 @@ from wizard.flow.export.revisions import freeze_revision
 from wizard.flow.export_options import Order
 from wizard.flow.offer.defaults import running_defaults
 from wizard.flow.prices.service import CatalogueService
-from wizard.flow.project.opening import open_project
+from wizard.flow.project.opening import open_project, open_project_file
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.imported.inventory import AuditEntry, Excluded, Guest, Hosts, Inventory, SourceFile, Totals
 from wizard.model.inputs.brand import Brand
@@ -185,6 +185,7 @@ def services(sizer: Callable[[Project, date], Assessment] = size) -> Services:
         send_order=send_order,
         export_revision=restore_sent_files,
         read_project=open_project,
+        read_project_file=open_project_file,
         write_project=write_project,
         read_inventory=read_inventory,
         language=language,

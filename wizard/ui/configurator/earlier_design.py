@@ -1,0 +1,43 @@
+"""The new design of a reopened draft beside the hardware that it showed earlier."""
+
+from __future__ import annotations
+
+from PySide6.QtCore import Qt
+from PySide6.QtWidgets import QDialog, QDialogButtonBox, QScrollArea, QVBoxLayout, QWidget
+
+from wizard.flow.drafts.continuation import HardwareQuestion
+from wizard.flow.scenarios.alternatives import Alternative, compare_with_earlier
+from wizard.ui.configurator.design_columns import DesignColumns
+from wizard.ui.text.i18n import localise, tr
+from wizard.ui.theme import apply_style_sheet
+from wizard.ui.widgets.base import Card, create_label
+
+
+class EarlierDesignDialog(QDialog):
+    """Both designs at today's prices. The notice behind it has the answers."""
+
+    def __init__(self, question: HardwareQuestion, parent: QWidget) -> None:
+        super().__init__(parent)
+        self.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
+        self.setWindowTitle(tr("Both designs at today’s prices"))
+        card = Card()
+        designs = compare_with_earlier(question.keeping)
+        self.table = DesignColumns(designs, len(designs), card)
+        for _ in self.table.add_summary(lambda _design, label: label, _describe_problem):
+            pass
+        card.add(self.table)
+        area = QScrollArea(widgetResizable=True)
+        area.setFrameShape(QScrollArea.Shape.NoFrame)
+        area.setWidget(card)
+        buttons = QDialogButtonBox()
+        buttons.addButton(tr("Close"), QDialogButtonBox.ButtonRole.RejectRole)
+        buttons.rejected.connect(self.reject)
+        column = QVBoxLayout(self)
+        column.addWidget(area, 1)
+        column.addWidget(buttons)
+        apply_style_sheet(self)
+        self.resize(880, min(680, parent.height()))
+
+
+def _describe_problem(design: Alternative) -> QWidget:
+    return create_label(localise(design.change.obstacle), "caption", wrap=True)
