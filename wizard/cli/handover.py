@@ -7,11 +7,13 @@ from operator import attrgetter
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
+from wizard.cli.arguments import add_draft_arguments
 from wizard.cli.terminal import AddCommonArguments, CliCommand, print_lines, print_warnings, report_kept_files
 from wizard.model.values.text import Language, Text
 from wizard.persistence.languages import language
 
 if TYPE_CHECKING:
+    from wizard.cli.drafts import Draft
     from wizard.flow.sizing import Sizer
     from wizard.model.delivery.handover import HandoverPlan
     from wizard.model.inputs.project import Project
@@ -54,21 +56,27 @@ def _add_handover_parser(commands: Any, add_common: AddCommonArguments) -> None:
         help="compare files from the installed cluster with the offer; with --out, write an acceptance report",
     )
     handover.add_argument("--site", metavar="NAME", help="for a fleet: the site that the --built files come from")
+    add_draft_arguments(handover)
     add_common(handover, default_language=None)
 
 
 def _run_handover(options: argparse.Namespace) -> int:
-    from wizard.flow.project.opening import open_project
+    from wizard.cli.drafts import Draft, continued_draft
+    from wizard.flow.project.opening import open_project_file
     from wizard.flow.sizing import bundled_sizer
     from wizard.handover.writing import handover_warnings, write_handover
     from wizard.model.values.faults import InputFault, sanitise_line
 
-    project = open_project(options.project)
+    stored = open_project_file(options.project)
     sizer = bundled_sizer(options.catalogue)
-    locale = language(options.language or project.customer.language)
+    locale = language(options.language or stored.project.customer.language)
+    draft = Draft(*stored)
+    if not stored.project.revisions:  # Otherwise the files are those of a sent offer, whatever the draft shows.
+        draft = continued_draft(stored, stored.project, sizer, options)
+        draft.report_question(options, locale)
     if options.built:
-        return _run_comparison(project, sizer, options, locale)
-    plan = _plan_with_overrides(project, sizer, options, locale)
+        return _run_comparison(draft.project, sizer, options, locale)
+    plan = _plan_with_overrides(draft, sizer, options, locale)
     if options.out is None:
         print_lines(sanitise_line(f"{entry.key}={entry.value}") for entry in plan.all_entries)
         if plan.faults:
@@ -80,7 +88,7 @@ def _run_handover(options: argparse.Namespace) -> int:
     return 0
 
 
-def _plan_with_overrides(project: Project, sizer: Sizer, options: argparse.Namespace, locale: Language) -> HandoverPlan:
+def _plan_with_overrides(draft: Draft, sizer: Sizer, options: argparse.Namespace, locale: Language) -> HandoverPlan:
     """Return the plan with the ``--set`` overrides applied, and save them if there are no conflicts."""
     from wizard.flow.installation.plan import with_handover_override
     from wizard.handover.sold_design import find_sold_offer
@@ -88,18 +96,19 @@ def _plan_with_overrides(project: Project, sizer: Sizer, options: argparse.Names
     from wizard.persistence.projects import read_project, write_project
     from wizard.persistence.versions import file_version
 
+    project = draft.project
     version = file_version(options.project)
     sale = find_sold_offer(project, sizer, options.on)
     plan = sale.plan_handover(project.handover, sizer)
     if options.set:
-        project = read_project(options.project)  # only a project file may be overwritten, never a PDF or inventory
+        read_project(options.project)  # only a project file may be overwritten, never a PDF or inventory
         for key, value in options.set:
             with with_fault_source(f"--set {key}"):
                 project = with_handover_override(project, plan, key, value)
         plan = sale.plan_handover(project.handover, sizer)
         if plan.faults:
             raise InputFault(*plan.faults)
-        write_project(project, options.project, version)
+        write_project(project, options.project, version, draft.shown)
     print_warnings(text.render(locale) for text in (Text("Based on: {basis}", basis=sale.basis), *sale.notes))
     if changes := plan.changes:
         print_warnings(text.render(locale) for text in (changes.summary, changes.verdict, *changes.details()))

@@ -8,6 +8,7 @@ import sys
 from collections.abc import Callable, Iterator, Sequence
 from typing import Final, get_args
 
+from wizard.cli.drafts import Draft
 from wizard.cli.tender_schedule import CONFIRM_PRICES, has_schedule_choices, with_schedule_choices
 from wizard.flow.export_options import Order
 from wizard.flow.sizing import Sizer
@@ -51,7 +52,7 @@ _PLAIN_HEADING: Final = re.compile(r"\w[\w .,:'()/&+-]{0,59}")
 
 
 def prepare_project(
-    project: Project,
+    stored: Draft,
     requirement_list: RequirementList,
     opened: OpenedRequirementList,
     sizer: Sizer,
@@ -59,6 +60,7 @@ def prepare_project(
     locale: Language,
 ) -> Project:
     """Return the project to bid with. The bidder's decisions are saved in its file, but not the fitted pins."""
+    project = stored.project
     is_saved = any((options.scope, options.confirm, options.section, options.marks, options.copy_figure, options.item))
     form = opened.schedule
     columns = project.tender_schedule.columns if form is None else dict(form.columns)
@@ -97,7 +99,7 @@ def prepare_project(
         bid = confirm_answers(bid, confirmed, draft.hardware, draft.proofs)
         bid = _with_copies(bid, requirement_list, service.refresh_answers(bid, draft), options.copy_figure)
     if is_saved and (answered := with_items_of(bid, with_answers_of(bid, project))) != project:
-        write_project(answered, options.project, version)
+        write_project(answered, options.project, version, stored.shown)
     return bid
 
 

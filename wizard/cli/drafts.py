@@ -1,0 +1,62 @@
+"""Give a saved draft the hardware that it showed, as the window does, or ask about its new design."""
+
+from __future__ import annotations
+
+import argparse
+from typing import TYPE_CHECKING, NamedTuple
+
+from wizard.cli.terminal import print_warnings
+from wizard.flow.project.text_edits import is_text_edit
+from wizard.model.inputs.project import Project
+from wizard.model.inputs.shown_design import ProjectFile, ShownDesign
+from wizard.model.values.faults import InputFault
+from wizard.model.values.text import Language, Text
+
+if TYPE_CHECKING:
+    from wizard.flow.drafts.continuation import HardwareQuestion
+    from wizard.flow.sizing import Sizer
+
+
+class Draft(NamedTuple):
+    """The project to size, and the record that its file must keep."""
+
+    project: Project
+    shown: ShownDesign | None = None
+    question: HardwareQuestion | None = None
+
+    def report_question(self, options: argparse.Namespace, language: Language) -> None:
+        """Print the open question, if there is one."""
+        if self.question is not None:
+            print_warnings([f"{options.project}: {_ask(self.question).render(language)}"])
+
+    def require_answer(self, options: argparse.Namespace, *, is_final: bool) -> None:
+        """Raise InputFault if final files are to be written while the question is open."""
+        if is_final and self.question is not None:
+            raise InputFault(_ask(self.question), source=str(options.project))
+
+
+def continued_draft(stored: ProjectFile, project: Project, sizer: Sizer, options: argparse.Namespace) -> Draft:
+    """Return the draft for a file. ``project`` is its project after the flags, which end the record if they edit it."""
+    if stored.shown is None:
+        return Draft(project)
+    if project != stored.project and not is_text_edit(stored.project, project):
+        return Draft(project)
+    from wizard.flow.drafts.files import continue_stored_draft
+    from wizard.flow.drafts.record import has_recorded_hardware
+
+    draft = continue_stored_draft(project, stored.shown, sizer, options.on, options.keeps_hardware)
+    is_as_shown = has_recorded_hardware(draft.assessment, stored.shown)
+    return Draft(draft.project, stored.shown if is_as_shown else draft.record, draft.question)
+
+
+def _ask(question: HardwareQuestion) -> Text:
+    keeping = question.keeping
+    if keeping.total_net is None or keeping.total_before is None or keeping.assessment is None:
+        return Text("{question} Answer with --new-design.", question=question.describe())
+    return Text(
+        "{question} Answer with --keep-hardware ({kept:number} {currency}) or --new-design ({new:number} {currency}).",
+        question=question.describe(),
+        kept=round(keeping.total_net),
+        new=round(keeping.total_before),
+        currency=keeping.assessment.currency,
+    )
