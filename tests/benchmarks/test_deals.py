@@ -54,6 +54,32 @@ def test_edit_against_the_baseline(baseline, tmp_path, vms, seed, budget):
     assert current.keys() == earlier.keys()
 
 
+@pytest.mark.parametrize(("vms", "branches", "steps"), scaled([(60, 0, 100), (60, 49, 100)], [(5, 0, 1)]))
+def test_opening_a_draft_against_the_baseline(baseline, tmp_path, vms, branches, steps):
+    names = [f"Shop {number}" for number in range(branches)]
+    sites = [{"name": "Main"}, *({"name": name, "role": "branch"} for name in names)]
+    rows = vm_rows(vms, 1, "Main") + [row for seed, name in enumerate(names) for row in vm_rows(3, seed, name)]
+    path = write_deal(tmp_path / "deal.rackwright", rows, sites=sites)
+
+    def usage(checkout, action, undo_steps=0):
+        arguments = ("open_draft.py", action, path, str(undo_steps))
+        with start_script(checkout, tmp_path / checkout.name, *arguments) as script:
+            return json.loads(script.stdout.read())
+
+    def measure(checkout):
+        usage(checkout, "save")
+        unchanged = min(usage(checkout, "open")["seconds"] for _ in range(RUNS))
+        megabytes = usage(checkout, "change prices", steps)["MB"]
+        changed = min(usage(checkout, "open")["seconds"] for _ in range(RUNS))
+        return {"open": unchanged, "open with other prices": changed}, megabytes
+
+    current, current_megabytes = measure(ROOT)
+    earlier, earlier_megabytes = measure(baseline)
+    print_ratios(f"A draft with {len(sites)} sites, now and in {baseline.name}", current, earlier)
+    print(f"After {steps} undo steps: {current_megabytes:.0f} MB, against {earlier_megabytes:.0f} MB")
+    assert current.keys() == earlier.keys()
+
+
 @pytest.mark.parametrize("vms", scaled([15, 60, 200], [5]))
 def test_priced_choices_with_a_budget_against_none(tmp_path, vms):
     """Each run has its own process, so that it finds none of the other's sizings in a cache."""
