@@ -26,6 +26,7 @@ class EarlierDesignDialog(QDialog):
         for _ in self.table.add_summary(lambda _design, label: label, _describe_problem):
             pass
         card.add(self.table)
+        card.body.addStretch(1)
         area = QScrollArea(widgetResizable=True)
         area.setFrameShape(QScrollArea.Shape.NoFrame)
         area.setWidget(card)
@@ -36,7 +37,7 @@ class EarlierDesignDialog(QDialog):
         column.addWidget(area, 1)
         column.addWidget(buttons)
         apply_style_sheet(self)
-        self.resize(880, min(680, parent.height()))
+        self.resize(880, min(560, parent.height()))
 
 
 def _describe_problem(design: Alternative) -> QWidget:
