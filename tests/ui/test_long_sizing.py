@@ -19,7 +19,7 @@ from wizard.flow.offers import make_offer
 from wizard.model.inputs.answers import with_answer
 from wizard.model.values.progress import report_progress, track_progress
 from wizard.model.values.text import ENGLISH, Text
-from wizard.ui.state import session as session_module
+from wizard.ui.state import sizing as sizing_module
 
 pytestmark = pytest.mark.slow
 
@@ -32,7 +32,7 @@ def test_the_sites_of_a_fleet_report_progress():
 
 
 def test_cancelling_leaves_no_result_until_the_next_change(open_window, monkeypatch):
-    monkeypatch.setattr(session_module, "_PROGRESS_DELAY_SECONDS", 0)
+    monkeypatch.setattr(sizing_module, "_PROGRESS_DELAY_SECONDS", 0)
 
     def size_until_cancelled(project, on, **options):
         while project.title == "Long":

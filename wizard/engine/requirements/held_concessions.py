@@ -9,8 +9,6 @@ from wizard.model.inputs.project import Concessions, Project, WorkloadTotals
 from wizard.model.inputs.standard import DEFAULT_STANDARD, NOTHING_LOWERED, LoweredRules
 from wizard.model.values.rulebook import Rulebook
 
-_DIGEST_LENGTH = 16
-
 
 def workload_totals(project: Project) -> WorkloadTotals:
     """Return what is allocated to today's VMs, including those of every identical branch."""
@@ -35,7 +33,7 @@ def sites_digest(project: Project) -> str:
     protection = None
     if get_answer(project, "availability.survive_site_loss"):
         protection = [get_answer(project, f"availability.{name}") for name in ("site_rpo_minutes", "site_rto_minutes")]
-    return sha256(repr((sites, protection)).encode()).hexdigest()[:_DIGEST_LENGTH]
+    return sha256(repr((sites, protection)).encode()).hexdigest()
 
 
 def has_other_sites(project: Project) -> bool:

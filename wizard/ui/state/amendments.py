@@ -10,10 +10,10 @@ from wizard.model.inputs.revisions import is_unchanged_since_sent
 if TYPE_CHECKING:
     from wizard.model.inputs.project import Project
     from wizard.model.inputs.tender import Requirement
-    from wizard.ui.state.session import Session
+    from wizard.ui.state.open_project import OpenProject
 
 
-def store_offer_number(session: Session, number: str) -> None:
+def store_offer_number(session: OpenProject, number: str) -> None:
     """Store the number under which the offer was exported."""
     if not session.project.offer.number:
         from wizard.flow.offer.offer_number import with_offer_number
@@ -21,14 +21,14 @@ def store_offer_number(session: Session, number: str) -> None:
         session.amend(lambda project: with_offer_number(project, number))
 
 
-def store_workload_date(session: Session) -> None:
+def store_workload_date(session: OpenProject) -> None:
     """Date the workload figures today, unless they or a sent revision have a date."""
     if session.project.workload_date is None:
         today = session.services.today()
         session.amend(lambda project: project.with_workload_date(project.workload_date or today))
 
 
-def store_answer_hardware(session: Session, hardware: str, requirements: Sequence[Requirement] = ()) -> None:
+def store_answer_hardware(session: OpenProject, hardware: str, requirements: Sequence[Requirement] = ()) -> None:
     """Record the hardware of the manual tender answers that have none. A sent revision stays as it is."""
     from wizard.tender.confirmation import record_hardware
 

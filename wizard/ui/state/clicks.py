@@ -14,7 +14,8 @@ from wizard.model.results.change_pricing import ChangePricer, PricedChange
 from wizard.ui.runtime.worker import Worker, WorkResult
 
 if TYPE_CHECKING:
-    from wizard.ui.state.session import Session
+    from wizard.ui.state.open_project import OpenProject
+    from wizard.ui.state.sizing import BackgroundSizing
 
 Click = Callable[[ChangePricer], PricedChange]
 
@@ -22,8 +23,9 @@ Click = Callable[[ChangePricer], PricedChange]
 class ClickQueue(QObject):
     """The clicks that wait for their price."""
 
-    def __init__(self, session: Session) -> None:
+    def __init__(self, session: OpenProject, sizing: BackgroundSizing) -> None:
         super().__init__(session)
+        self._sizing = sizing
         self._session = session
         self._clicks: deque[Click] = deque()
         self._worker = Worker(session.services.faults, self)
@@ -75,7 +77,7 @@ class ClickQueue(QObject):
         if basis is None:
             return True
         # The window's pricer may hold the project in the form in which an edit stores it.
-        stored = pricer_of(self._session.sizing.project_to_edit, basis.assessment, basis.size, basis.on).project
+        stored = pricer_of(self._sizing.project_to_edit, basis.assessment, basis.size, basis.on).project
         return basis.project in (self._session.project, stored)
 
     def _price_first(self) -> None:
@@ -84,7 +86,7 @@ class ClickQueue(QObject):
         project = session.project
         size = session.services.size
         today = session.services.today()
-        project_to_edit = session.sizing.project_to_edit_task()
+        project_to_edit = self._sizing.project_to_edit_task()
 
         def price_change() -> tuple[Project, PricedChange]:
             basis = project_to_edit()
@@ -102,9 +104,9 @@ class ClickQueue(QObject):
             self._clicks.popleft()
             project, change = result.value
             if change.basis.project.budget == project.budget:  # Otherwise it was sized with other trade-offs.
-                session.sizing.remember(project, change.basis.assessment)
+                self._sizing.remember(project, change.basis.assessment)
             self._apply(change)
         if self._clicks:
             self._price_first()
-        elif not session.sizing.is_due:  # nothing has changed, so the control must show the old state again
+        elif not self._sizing.is_due:  # nothing has changed, so the control must show the old state again
             session.assessed.emit()

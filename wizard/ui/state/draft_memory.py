@@ -5,19 +5,19 @@ from __future__ import annotations
 from collections.abc import Callable
 from contextlib import suppress
 from dataclasses import dataclass, replace
-from typing import TYPE_CHECKING, Final
+from typing import TYPE_CHECKING
 
 from wizard.flow.drafts.continuation import USE_NEW, ContinuedDraft, HardwareQuestion
 from wizard.flow.drafts.record import record_design, with_recorded_concessions
+from wizard.flow.project.stored_hardware import with_hardware_of
 from wizard.flow.project.text_edits import is_text_edit
 from wizard.model.inputs.project import Project
 from wizard.model.inputs.revisions import is_unchanged_since_sent
 from wizard.model.inputs.shown_design import ProjectFile, ShownDesign
 
 if TYPE_CHECKING:
-    from wizard.ui.state.session import Session
-
-_HARDWARE_FIELDS: Final = ("configuration", "automatic", "kept_for")
+    from wizard.model.results.assessment import Assessment
+    from wizard.ui.state.open_project import OpenProject
 
 
 @dataclass(frozen=True, slots=True)
@@ -30,9 +30,10 @@ class _Note:
 class DraftMemory:
     """The record of the project's current state, and the question if its hardware has changed all the same."""
 
-    def __init__(self, session: Session) -> None:
+    def __init__(self, session: OpenProject) -> None:
         self._session = session
         self._question: HardwareQuestion | None = None
+        self._assessment: Assessment | None = None
         self._compared: Project | None = None
         """The project that was last compared with its record at the current prices."""
 
@@ -47,8 +48,7 @@ class DraftMemory:
         project = self._session.project
         note = self._note
         if note.unedited is not None:
-            hardware = {name: getattr(note.unedited, name) for name in _HARDWARE_FIELDS}
-            project = project.model_copy(update=hardware).with_concessions(note.unedited.budget.concessions)
+            project = with_hardware_of(note.unedited, project).with_concessions(note.unedited.budget.concessions)
         return ProjectFile(project, note.shown)
 
     @property
@@ -57,12 +57,11 @@ class DraftMemory:
         question = self._question
         return question if question is not None and question.earlier is self._note.shown else None
 
-    def file_to_save_task(self) -> Callable[[], ProjectFile]:
+    def file_to_save_task(self, project_to_edit: Callable[[], Project]) -> Callable[[], ProjectFile]:
         """Return a function for a worker that gives the content of the file. It sizes an edit that has no result."""
         services = self._session.services
         stored = self.stored
         is_plain = self._session.plain
-        project_to_edit = self._session.sizing.project_to_edit_task()
 
         def file_to_save() -> ProjectFile:
             project, shown = stored
@@ -78,6 +77,10 @@ class DraftMemory:
     def start_project(self, shown: ShownDesign | None) -> None:
         """Begin with the record of a file that was just opened."""
         self._session.history.note = _Note(shown)
+        self._question = None
+
+    def forget_question(self) -> None:
+        """Take note that the project has no result, and so no design to ask about."""
         self._question = None
 
     def forget_comparison(self) -> None:
@@ -106,13 +109,14 @@ class DraftMemory:
             session.history.substitute(draft.project)
         session.history.note = replace(note, shown=record)
         self._question = draft.question
+        self._assessment = draft.assessment
         self._compared = session.project
         if is_substituted:
             session.project_changed.emit()
 
     def keep_earlier_hardware(self) -> None:
         """Answer the question with the earlier hardware, as one undo step."""
-        if self.question is not None and not self._session.busy:
+        if self.question is not None and self._compared is self._session.project:
             keeping = self.question.keeping
             self._session.end_edit()
             self._session.apply_change(keeping.project, keeping.title)
@@ -120,8 +124,8 @@ class DraftMemory:
     def use_new_design(self) -> None:
         """Answer the question with the design on screen, as one undo step."""
         session = self._session
-        if self.question is None or session.assessment is None or session.busy:
+        if self.question is None or self._assessment is None or self._compared is not session.project:
             return
         session.history.record_decision(session.project.model_copy(), USE_NEW)
-        session.history.note = _Note(record_design(session.project, session.assessment))
+        session.history.note = _Note(record_design(session.project, self._assessment))
         session.announce_change(affects_figures=False)

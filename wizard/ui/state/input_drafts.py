@@ -10,13 +10,13 @@ from wizard.model.inputs.project import Project
 from wizard.ui.state.undo import InputDraft
 
 if TYPE_CHECKING:
-    from wizard.ui.state.session import Session
+    from wizard.ui.state.open_project import OpenProject
 
 
 class InputDrafts(dict[str, InputDraft]):
     """The drafts by the path of their field."""
 
-    def __init__(self, session: Session) -> None:
+    def __init__(self, session: OpenProject) -> None:
         super().__init__()
         self._session = session
         self._undone: dict[str, InputDraft] = {}
