@@ -70,7 +70,7 @@ def change_prices(catalogue, path):
     dice = Random(1)
 
     def moved(price):
-        return price.model_copy(update={"net": to_cents(price.net * Decimal(dice.randint(94, 106)) / 100)})
+        return price.model_copy(update={"net": to_cents(price.net * Decimal(dice.randint(85, 115)) / 100)})
 
     write_catalogue(catalogue.with_each_price(moved), path)
     update_settings(lambda settings: settings.model_copy(update={"catalogue": str(path)}))

@@ -53,10 +53,11 @@ def _ask(question: HardwareQuestion) -> Text:
     keeping = question.keeping
     if keeping.total_net is None or keeping.total_before is None or keeping.assessment is None:
         return Text("{question} Answer with --new-design.", question=question.describe())
+    amount = Text("{total:estimate} {currency}")
+    currency = keeping.assessment.currency
     return Text(
-        "{question} Answer with --keep-hardware ({kept:number} {currency}) or --new-design ({new:number} {currency}).",
+        "{question} Answer with --keep-hardware ({kept}) or --new-design ({new}).",
         question=question.describe(),
-        kept=round(keeping.total_net),
-        new=round(keeping.total_before),
-        currency=keeping.assessment.currency,
+        kept=amount.filled(total=keeping.total_net, currency=currency),
+        new=amount.filled(total=keeping.total_before, currency=currency),
     )

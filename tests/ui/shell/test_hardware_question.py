@@ -5,7 +5,7 @@ from PySide6.QtWidgets import QPushButton
 
 from tests.support.days import DAY
 from tests.support.deals import deal_of
-from tests.support.drafts import save_draft, with_dearer_processor, with_other_own_processors
+from tests.support.drafts import nodes_of, save_draft, with_dearer_processor, with_other_own_processors
 from wizard.flow.guided.steps import StepId
 from wizard.model.inputs.answers import with_answers
 from wizard.model.values.text import Text
@@ -115,3 +115,23 @@ def test_saving_before_the_result_records_it(person, deal, tmp_path):
     assert person.window.files.save()
     shown = read_project_file(person.session.path).shown
     assert (shown.total_net, shown.date) == (deal.total, DAY)
+
+
+def test_hardware_that_was_kept_on_request_outlasts_a_vm_less_and_a_sufficient_budget(person, deal, tmp_path):
+    reopen(person, deal, with_other_own_processors(deal), tmp_path)
+    person.click(person.found(QPushButton, "keep-earlier-design"))
+    person.wait()
+    edit(person, {"workload.groups.0.count": 23})
+    person.go(StepId.BUDGET)
+    person.fill("budget.net", "9000000")
+    person.wait()
+    assert nodes_of(person.session.assessment.chosen) == nodes_of(deal.design)
+
+
+def test_the_self_assessment_asks_in_everyday_words_above_its_result(person, deal, tmp_path):
+    reopen(person, deal, with_other_own_processors(deal), tmp_path)
+    person.go(StepId.OFFER)
+    person.session.set_plain(plain=True)
+    person.wait()
+    assert person.window.content.hardware_question.label.text().startswith("We now suggest other servers")
+    assert not person.window.view.next_button.isVisible()

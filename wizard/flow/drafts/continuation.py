@@ -10,7 +10,7 @@ from typing import Final, Literal
 
 from wizard.flow.drafts.record import has_recorded_hardware, record_design, with_recorded_concessions
 from wizard.flow.project.planning_rules import project_rules
-from wizard.flow.project.stored_hardware import with_kept_hardware
+from wizard.flow.project.stored_hardware import with_chosen_hardware, with_kept_hardware
 from wizard.model.inputs.design_parts import parts_of
 from wizard.model.inputs.project import Project
 from wizard.model.inputs.shown_design import ProjectFile, ShownDesign
@@ -27,12 +27,12 @@ USE_NEW: Final = Text("Use the new design")
 _SENTENCES: Final[dict[Reason, Text]] = {
     "blocker": Text("The design has changed, because the earlier hardware ({shown}) no longer meets the rules."),
     "prices": Text("The design has changed, because you have no prices for some of the earlier hardware ({shown})."),
-    "saving": Text("The design has changed, because the earlier hardware ({shown}) now costs more than this one."),
+    "saving": Text("The design has changed, because the earlier hardware ({shown}) would now cost {now}."),
 }
 _EVERYDAY_SENTENCES: Final[dict[Reason, Text]] = {
     "blocker": Text("We now suggest other servers, because the earlier ones ({shown}) are no longer sufficient."),
     "prices": Text("We now suggest other servers, because the earlier ones ({shown}) have no current price."),
-    "saving": Text("We now suggest other servers, because the earlier ones ({shown}) would now cost more."),
+    "saving": Text("We now suggest other servers, because the earlier ones ({shown}) would now cost {now}."),
 }
 
 
@@ -49,10 +49,15 @@ class HardwareQuestion:
         earlier = self.earlier
         shown = Text("as of {day}", day=earlier.date)
         if earlier.total_net is not None:
-            shown = Text("{total:number} {currency} on {day}")
-            shown = shown.filled(total=round(earlier.total_net), currency=earlier.currency, day=earlier.date)
+            shown = Text("{total:estimate} {currency} on {day}")
+            shown = shown.filled(total=earlier.total_net, currency=earlier.currency, day=earlier.date)
         sentences = _EVERYDAY_SENTENCES if in_everyday_words else _SENTENCES
-        return sentences[self.reason].filled(shown=shown)
+        if self.reason != "saving":
+            return sentences[self.reason].filled(shown=shown)
+        kept = self.keeping.assessment
+        assert kept is not None
+        now = Text("{total:estimate} {currency}", total=kept.offer_total_net, currency=kept.currency)
+        return sentences[self.reason].filled(shown=shown, now=now)
 
 
 @dataclass(frozen=True, slots=True)
@@ -111,7 +116,8 @@ def continue_draft(sized: ChangePricer, earlier: ShownDesign | None) -> Continue
     keeping = _price_keeping(earlier, new)
     reason = _reason_to_ask(earlier, keeping, new)
     if reason is not None:
-        return ContinuedDraft(project, new.assessment, HardwareQuestion(earlier, reason, keeping))
+        chosen = replace(keeping, project=with_chosen_hardware(keeping.project))
+        return ContinuedDraft(project, new.assessment, HardwareQuestion(earlier, reason, chosen))
     assert keeping.assessment is not None
     return ContinuedDraft(keeping.project, keeping.assessment)
 

@@ -3,14 +3,16 @@
 from __future__ import annotations
 
 from PySide6.QtCore import Qt
-from PySide6.QtWidgets import QDialog, QDialogButtonBox, QScrollArea, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QDialog, QDialogButtonBox, QVBoxLayout, QWidget
 
 from wizard.flow.drafts.continuation import HardwareQuestion
 from wizard.flow.scenarios.alternatives import Alternative, compare_with_earlier
+from wizard.model.values.text import Text
 from wizard.ui.configurator.design_columns import DesignColumns
 from wizard.ui.text.i18n import localise, tr
 from wizard.ui.theme import apply_style_sheet
 from wizard.ui.widgets.base import Card, create_label
+from wizard.ui.widgets.scroll import ScrollPage
 
 
 class EarlierDesignDialog(QDialog):
@@ -27,8 +29,7 @@ class EarlierDesignDialog(QDialog):
             pass
         card.add(self.table)
         card.body.addStretch(1)
-        area = QScrollArea(widgetResizable=True)
-        area.setFrameShape(QScrollArea.Shape.NoFrame)
+        area = ScrollPage()
         area.setWidget(card)
         buttons = QDialogButtonBox()
         buttons.addButton(tr("Close"), QDialogButtonBox.ButtonRole.RejectRole)
@@ -41,4 +42,12 @@ class EarlierDesignDialog(QDialog):
 
 
 def _describe_problem(design: Alternative) -> QWidget:
-    return create_label(localise(design.change.obstacle), "caption", wrap=True)
+    """Say what stands against a design's total: a blocker, or prices that are only examples."""
+    problem = design.change.obstacle
+    if problem is None and design.offer is not None and design.offer.example_items.hardware:
+        examples = sum(amount for _, amount in design.offer.example_items.hardware)
+        problem = Text("{amount:estimate} {currency} of this total are only example prices.")
+        problem = problem.filled(amount=examples, currency=design.offer.currency)
+    label = create_label(localise(problem), "caption", wrap=True)
+    label.setProperty("level", "warning")
+    return label
