@@ -82,7 +82,7 @@ def _layout_like(hardware: Configuration, layouts: Sequence[Layout]) -> Layout |
     if not hardware.clusters:
         return None
     is_fleet = hardware.topology is Topology.FLEET
-    spans_rooms = is_fleet and any(cluster.rooms > 1 for cluster in hardware.clusters)
+    spans_rooms = any(cluster.rooms > 1 for cluster in hardware.clusters)
     alike = [layout for layout in layouts if layout.is_fleet == is_fleet]
     for layout in alike:
         if bool(layout.answers.rooms) == spans_rooms:
@@ -121,9 +121,8 @@ def _with_given_cluster(request: ClusterRequest, given: GivenParts, around: Surr
         if request.site is None:
             cluster = cluster.unplaced()
         return replace(request, given=cluster, topologies=(cluster.topology,), needs_servers=True)
-    model = given.priced_models.get(servers.at(given.main_cluster))
-    if model is not None and not request.answers.pins.pinned(("platform",)):
-        request = replace(request, priced_model=model)
+    if not request.answers.pins.pinned(("platform",)):
+        request = replace(request, priced_model=given.priced_models.get(servers.at(given.main_cluster)))
     if request.site is not None:
         return request
     # The only cluster is the recommended one, whose ranking has also weighed prices, rates and the budget.
