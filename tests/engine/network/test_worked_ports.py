@@ -8,7 +8,7 @@ from tests.support.engine.projects import group, make_context, make_project
 from wizard.engine.cluster.network import PortClass
 from wizard.engine.cluster.shape import Fabric
 from wizard.engine.network.cable_selection import cheapest_cable
-from wizard.engine.network.port_speeds import load_need
+from wizard.engine.network.port_speeds import load_need, with_ceph_port_speed
 from wizard.engine.network.switch_selection import stack_layouts, stack_request
 from wizard.engine.topologies import SPEC_BY_TOPOLOGY
 from wizard.engine.topologies.networks import corosync_network, production_network
@@ -54,3 +54,12 @@ def test_the_surviving_nodes_carry_all_ceph_traffic(nodes, survivors):
     operations = 1_500_000 + 3 * 1_500_000
     gbps = operations * context.rules("network.operation_bytes") * 8 / 10**9 / context.rules("network.link_share")
     assert load_need(shape.find_network("ceph"), shape, context).gbps == gbps / survivors
+
+
+@pytest.mark.parametrize(("has_standard", "drives", "gbps"), [(True, 8, 25), (False, 8, 100), (False, 2, 25)])
+def test_only_hardware_without_a_design_standard_gets_faster_ports_for_its_nvme_drives(has_standard, drives, gbps):
+    """That is hardware which was sent before there were standards. A standard sets the speed by the workload."""
+    context = make_context(make_project())
+    if not has_standard:
+        context = replace(context, answers=replace(context.answers, standard=None))
+    assert with_ceph_port_speed(ceph_shape(context, 4), drives, context).find_network("ceph").gbps == gbps
