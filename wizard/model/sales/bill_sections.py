@@ -38,7 +38,7 @@ class BillBlock:
     @property
     def lines_per_server(self) -> tuple[OfferLine, ...]:
         """The positions that make up the price of one machine."""
-        sold = (line for line in self.lines if line.counted and line.priced and line.per == "once")
+        sold = (line for line in self.lines if line.counted and line.per == "once")
         return tuple(line for line in sold if line.per_server is not None or not (line.own or line.is_spare))
 
 
@@ -73,7 +73,7 @@ class BillSection:
 
     def net(self, per: str) -> Decimal:
         """Return the sum of the counted positions that are paid ``once`` or each ``year``, before discounts on sums."""
-        return sum((line.net for line in self.lines if line.counted and line.priced and line.per == per), ZERO)
+        return sum((line.net for line in self.lines if line.counted and line.per == per), ZERO)
 
 
 def own_headings(section: BillSection, offer: Offer) -> tuple[BillGroup, ...]:

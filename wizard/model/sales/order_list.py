@@ -40,7 +40,7 @@ def order_items(offer: Offer) -> tuple[OrderItem, ...]:
     members: dict[tuple[object, ...], list[OfferLine]] = {}
     lines = (line for section in bill_sections(offer) for line in section.lines)
     for line in sorted(lines, key=lambda line: line.completes_server):
-        if line.counted and line.priced and line.group not in (KEPT_HEADING, PACKAGE_HEADING):
+        if line.counted and line.group not in (KEPT_HEADING, PACKAGE_HEADING):
             # The parts of a server that is priced as a whole come with it, so they are not ordered with the others.
             members.setdefault((*_identify_article(line), line.unit, line.per, line.in_server_price), []).append(line)
     return tuple(OrderItem(number, tuple(same)) for number, same in enumerate(members.values(), start=1))
