@@ -37,7 +37,6 @@ _PRODUCTS: Final = {
     "pmg": "Proxmox Mail Gateway",
     "pom": "Proxmox Offline Mirror",
 }
-SUBSCRIPTION_KINDS: Final = frozenset(_PRODUCTS)
 _COUNTED_LABELS: Final = {
     "switches": Text("{n:switch|switches}"),
     "cables": Text("{n:cable|cables}"),

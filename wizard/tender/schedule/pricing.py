@@ -79,7 +79,7 @@ class PricedPosition:
     def is_counted_repeatedly(self) -> bool:
         """Whether the buyer's formula multiplies a one-off price by more than the quantity, which lowers that price."""
         quantity = self.position.quantity
-        if not quantity or not self.blocks or any(block.yearly or is_added_item(block.key) for block in self.blocks):
+        if not quantity or any(block.yearly or is_added_item(block.key) for block in self.blocks):
             return False
         return any(price.cell.factor > quantity and not price.cell.is_amount for price in self.prices)
 
@@ -224,7 +224,7 @@ def price_schedule(form: ScheduleForm, offer: Offer, choices: ScheduleChoices) -
 
 def _with_entered_term(position: Position, entries: Mapping[PositionKey, ScheduleEntry]) -> Position:
     entry = entries.get(position.key)
-    if entry is None or entry.term_months is None:
+    if entry is None:
         return position
     return replace(position, entered_months=entry.term_months)
 

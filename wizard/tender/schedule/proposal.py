@@ -6,7 +6,7 @@ from collections.abc import Mapping, Sequence
 from functools import lru_cache
 from typing import Final, NamedTuple
 
-from wizard.flow.offer.bid_blocks import OWN_ITEM, SERVER_KINDS, SUBSCRIPTION_KINDS, BidBlock
+from wizard.flow.offer.bid_blocks import OWN_ITEM, SERVER_KINDS, BidBlock
 from wizard.flow.offer.services import service_key_of
 from wizard.importers.columns.headings import compile_patterns
 from wizard.model.inputs.offer_terms import OfferGroup
@@ -122,7 +122,7 @@ def propose_positions(
         candidates = _candidates(block, [position for position in positions if position.is_option == block.is_option])
         if block.is_only_yearly and _are_years_of_one_item(candidates):
             by_year[block.key] = candidates
-        elif candidates and (chosen := _choose(block, candidates, years)) is not None:
+        elif (chosen := _choose(block, candidates, years)) is not None:
             proposed[block.key] = chosen
         elif not candidates and not block.is_option:
             unnamed.append(block)
@@ -158,8 +158,7 @@ def _general_position(block: BidBlock, positions: Sequence[Position]) -> Positio
     """Return the only position, or the only one for the block's class, such as “Hardware”."""
     if len(positions) == 1:
         return positions[0]
-    is_software = block.kind in SUBSCRIPTION_KINDS
-    wanted = "software" if is_software else _CLASS_OF_HEADING.get(block.lines[0].group, "hardware")
+    wanted = _CLASS_OF_HEADING.get(block.lines[0].group, "hardware")
     general = [position for position in positions if wanted in _wording(position.text).classes]
     return general[0] if len(general) == 1 else None
 
