@@ -129,6 +129,8 @@ def bid_blocks(offer: Offer) -> tuple[BidBlock, ...]:
     nodes = sum(lines[0].server.count for (_, kind), lines in members.items() if kind == "nodes" and lines[0].server)
     blocks = []
     for (key, kind), lines in members.items():
+        if kind == "backup-parts" and _is_providers_storage(lines, offer):
+            kind = "hosted"  # Its key stays, because projects store it.
         count = _count(kind, lines, parts)
         label = _label(kind, lines, count, offer.years, parts)
         if kind in SERVER_KINDS and kinds[kind] > 1 and lines[0].server is not None:
@@ -178,6 +180,11 @@ def _identify(line: OfferLine, part: Part | None) -> tuple[str, str]:
             line.group, f"{line.group}-parts"
         )
     return kind, kind
+
+
+def _is_providers_storage(lines: Sequence[OfferLine], offer: Offer) -> bool:
+    """Return whether lines sell only the hosting of a backup without a new server, which is no part of the hardware."""
+    return offer.design.outside_backup is not None and all(line.per == "year" for line in lines)
 
 
 def _server_key(server: ServerType, location: str | None) -> str:
