@@ -45,6 +45,21 @@ def test_names_and_table_are_filled() -> None:
         assert sheet.cell(row, 5).number_format == "0.00"
 
 
+def test_no_item_of_an_earlier_offer_stays_below_the_new_ones() -> None:
+    items = sum(line.priced for line in sample.offer().lines)
+    last_row = 9 + items + 2
+
+    def fill_with_longer_offer(book: openpyxl.Workbook) -> None:
+        book["Quote"].tables["Bill"].ref = f"A9:F{last_row}"
+        for row in range(10, last_row + 1):
+            book["Quote"].cell(row, 2, "Earlier item")
+            book["Quote"].cell(row, 5, 999)
+
+    sheet = fill_and_load(build_template(fill_with_longer_offer))["Quote"]
+    left_over = [cell.value for row in sheet[f"A{last_row - 1}:F{last_row}"] for cell in row]
+    assert set(left_over) == {None}
+
+
 def test_other_content_is_preserved() -> None:
     before = openpyxl.load_workbook(io.BytesIO(build_template()))
     after = fill_and_load(build_template())
