@@ -75,6 +75,19 @@ def test_an_entered_price_or_cost_stays(enter):
     assert basic(catalogue, "purchase_net") == [312, 560, 1000, 2496]
 
 
+def test_a_discount_for_several_sockets_follows_that_for_one_unless_it_is_their_own():
+    catalogue = edited(RESELLER, "pve-basic-4", "discount_percent", 30)
+    # A third off 370 is rounded, so that the costs are no exact multiples of each other.
+    catalogue = edited(catalogue, "pve-basic-1", "discount_percent", "33.33")
+    assert basic(catalogue, "purchase_net")[:3] == [Decimal("246.68"), Decimal("493.36"), 1036]
+    assert basic(edited(catalogue, "pve-basic-1", "discount_percent", 10), "purchase_net") == [333, 666, 1036, 2664]
+
+
+def test_a_cost_for_one_socket_is_multiplied_by_the_sockets():
+    catalogue = edited(BUNDLED, "pve-basic-1", "purchase_net", 300)
+    assert basic(edited(catalogue, "pve-basic-1", "purchase_net", 310), "purchase_net") == [310, 620, 1240, 2480]
+
+
 def test_a_price_for_two_sockets_that_an_earlier_version_left_behind_follows():
     catalogue = set_part_field(BUNDLED, "pve-basic-1", "net", Decimal(390), DAY, ENGLISH)
     assert basic(catalogue, "net")[:2] == [390, 740]
