@@ -229,7 +229,7 @@ def sold_services(offer: Offer) -> list[SoldService]:
     services = []
     for line in offer.lines:
         position = positions.get(line.key)
-        if position is not None and line.own and line.counted:
+        if position is not None and line.counted:
             key = service_key(position) or standard_service_named(position)
             services.append(SoldService(offer, line, position, key, _figures(key, offer)))
     return services
