@@ -35,6 +35,12 @@ def customer_files(offer, language):
     return {name: [_plain(passage) for passage in passages] for name, passages in files.items()}
 
 
+def offer_passages(offer, language):
+    """Return the passages of the offer's PDF alone."""
+    blocks = offer_document(offer, language, edition="offer").blocks
+    return [_plain(passage) for passage in _block_passages(blocks, "front")]
+
+
 def _plain(passage):
     text = passage.text.replace("\n", ". ")  # A cell has a key fact's value and its note on separate lines.
     return passage._replace(label=" ".join(passage.label.split()), text=" ".join(text.split()))

@@ -9,10 +9,11 @@ from typing import Final
 from wizard.documents.drawings.system.words import offline_media, offsite_place
 from wizard.documents.offer.failure_table import main_failure_outcomes
 from wizard.documents.offer.key_facts import FAILOVER_TIME, KeyFact, key_facts
+from wizard.documents.offer.parties import address_lines
 from wizard.documents.offer.tax import tax_rate_label
-from wizard.flow.export.printed_rows import Cell, PrintedRow, PrintedRows
+from wizard.flow.export.printed_rows import Cell, PrintedRow, PrintedRows, typed
 from wizard.model.inputs.site_settings import with_site_settings_in_groups
-from wizard.model.labels.names import OFFER_MODE_LABELS, join_texts
+from wizard.model.labels.names import BILL_GROUP_LABELS, OFFER_MODE_LABELS, join_texts
 from wizard.model.results.deal_facts import DealFacts
 from wizard.model.results.estate import sum_estate
 from wizard.model.results.server_failure import describe_lost_work
@@ -20,7 +21,7 @@ from wizard.model.sales.offer import Offer
 from wizard.model.sales.offer_facts import offer_facts
 from wizard.model.values.text import Text
 
-_NOT_STATED: Final = Text("Not stated")
+NOT_STATED: Final = Text("Not stated")
 _BACKUP_KINDS: Final = ("own-backup", "no-backup", "slow-link", "partial-backup")
 """The key facts that the row on the backup replaces, because an offer with a sound backup has none of them."""
 _NAMED_INTERVALS: Final = {None: Text("daily"), 60: Text("hourly")}
@@ -58,7 +59,7 @@ def _fact_row(fact: KeyFact, offer: Offer, facts: DealFacts) -> PrintedRow:
     if fact.subject == "vms":
         return PrintedRow("fact", fact.label, cells | dict(_workload_cells(offer)))
     if fact.kind in ("plain", "qualified"):
-        return PrintedRow("fact", fact.label, cells | dict(_lifetime_cells(offer, facts)), if_missing=_NOT_STATED)
+        return PrintedRow("fact", fact.label, cells | dict(_lifetime_cells(offer, facts)), if_missing=NOT_STATED)
     for number, sentence in enumerate(fact.details):
         if sentence.template in _LOSS_TEMPLATES:
             cells["loss"] = Cell(sentence)
@@ -135,22 +136,38 @@ def term_rows(offer: Offer) -> PrintedRows:
     terms: dict[Hashable, tuple[Text, Text | None]] = {
         "mode": (Text("Type of offer"), OFFER_MODE_LABELS[offer.mode]),
         "years": (Text("Term"), Text("{n:year|years}", n=offer.years) if offer.per_year_net else None),
-        "warranty": (Text("Warranty"), _typed(particulars.warranty)),
-        "delivery": (Text("Delivery"), _typed(particulars.delivery)),
-        "payment": (Text("Payment"), _typed(particulars.payment)),
-        "service terms": (Text("Terms of the services"), _typed(particulars.service_terms)),
+        "warranty": (Text("Warranty"), typed(particulars.warranty)),
+        "delivery": (Text("Delivery"), typed(particulars.delivery)),
+        "lead time": (Text("Longest lead time"), _describe_lead_time(offer)),
+        "address": (Text("Delivery address"), typed(", ".join(address_lines(offer.project.customer.delivery_address)))),
+        "payment": (Text("Payment"), typed(particulars.payment)),
+        "service terms": (Text("Terms of the services"), typed(particulars.service_terms)),
         "tax": (Text("Tax"), _describe_tax(offer)),
-        "currency": (Text("Currency"), _typed(offer.currency)),
+        "currency": (Text("Currency"), typed(offer.currency)),
     }
+    terms.update(_support_terms(offer))
     rows: PrintedRows = {}
     for key, (label, value) in terms.items():
         if value is not None:
-            rows["term", key] = PrintedRow("term", label, {"value": Cell(value)}, if_missing=_NOT_STATED)
+            rows["term", key] = PrintedRow("term", label, {"value": Cell(value)}, if_missing=NOT_STATED)
     return rows
 
 
-def _typed(words: str) -> Text | None:
-    return Text("{text}", text=" ".join(words.split())) if words.strip() else None
+def _describe_lead_time(offer: Offer) -> Text | None:
+    weeks = max((line.lead_weeks or 0 for line in offer.lines if line.counted), default=0)
+    return Text("{n:week|weeks}", n=weeks) if weeks else None
+
+
+def _support_terms(offer: Offer) -> Iterator[tuple[Hashable, tuple[Text, Text]]]:
+    """Yield the support that the items state. It is usually entered for a heading, so each heading has one row."""
+    for group in offer.groups:
+        lines = [line for line in group.lines if line.priced]
+        levels = sorted({line.support for line in lines})
+        periods = sorted({line.support_years for line in lines if line.support_years})
+        texts = [*filter(None, map(typed, levels)), *(Text("{n:year|years}", n=years) for years in periods)]
+        if texts:
+            label = Text("Support ({heading})", heading=BILL_GROUP_LABELS.get(group.key, Text("Other")))
+            yield ("support", group.key), (label, join_texts(texts, " · "))
 
 
 def _describe_tax(offer: Offer) -> Text:
@@ -158,4 +175,12 @@ def _describe_tax(offer: Offer) -> Text:
         return Text("Reverse charge")
     if not offer.states_tax:
         return Text("Added on the invoice")
-    return join_texts(tax_rate_label(vat.percent) for vat in offer.vat_lines)
+    usual = max(offer.vat_lines, key=lambda vat: vat.net, default=None)
+    rates = []
+    for vat in offer.vat_lines:
+        rate = tax_rate_label(vat.percent)
+        if vat is not usual:  # An item that moves between two rates changes the gross total.
+            items = [line.position for line in offer.lines if line.counted and line.vat_percent == vat.percent]
+            rate = Text("{rate} on {items}", rate=rate, items=", ".join(items))
+        rates.append(rate)
+    return join_texts(rates)

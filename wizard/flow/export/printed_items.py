@@ -153,13 +153,18 @@ def _subscription_row(lines: Sequence[OfferLine], parts: Mapping[str, Part]) -> 
     return PrintedRow("item", label, cells, section=_SUBSCRIPTIONS.label, group=_SUBSCRIPTIONS)
 
 
+def item_label(line: OfferLine) -> Text:
+    """Return the name of a service, a licence or a custom item."""
+    if line.own:
+        return standard_service_title(line.text) or line.text
+    return title_on_bill(line.key, line.text)
+
+
 def _item_row(lines: Sequence[OfferLine]) -> PrintedRow:
     """Return a service, a licence or a custom item."""
     line = lines[0]
     quantity = sum((other.quantity for other in lines), ZERO)
-    label = title_on_bill(line.key, line.text)
-    if line.own:
-        label = standard_service_title(line.text) or line.text
+    label = item_label(line)
     amount = QUANTITY_TEXTS.get(line.unit, Text("{n:number}")).filled(n=quantity)
     cells = {"value": Cell(Text("Included") if line.unit == "lump" or line.kind == "lump-sum" else amount)}
     cells["title"] = Cell(label, "detail")

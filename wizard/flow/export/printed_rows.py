@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Hashable
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from decimal import Decimal
 from typing import Final, Literal, NamedTuple
 
+from wizard.documents.formatting import truncate_line
 from wizard.model.labels.names import join_texts
 from wizard.model.sales.revision_changes import ChangedRow, RowKind
 from wizard.model.values.money import ZERO
@@ -28,6 +29,11 @@ class Cell(NamedTuple):
     """The cell whose difference already explains that of this one."""
     figure: Hashable = None
     """What is compared in place of the words, if these depend on more than the figure."""
+
+
+def typed(words: str) -> Text | None:
+    """Return the seller's words on one line; None if there are none."""
+    return Text("{text}", text=" ".join(words.split())) if words.strip() else None
 
 
 class RowGroup(NamedTuple):
@@ -116,6 +122,17 @@ class RowPair(NamedTuple):
         main = [name for name, cell in differing.items() if cell.weight == "main"]
         return main or list(differing)
 
+    def shortened(self, length: int) -> RowPair:
+        """Return both rows with at most ``length`` characters of the seller's words, from near their difference."""
+        old_words = _typed_words(self.old)
+        new_words = _typed_words(self.new)
+        if max(len(old_words), len(new_words)) <= length:
+            return self
+        difference = _first_difference(old_words, new_words)
+        # Some of the shared words stay, so that the reader can place the difference.
+        start = old_words.rfind(" ", 0, max(0, difference - length // 3)) + 1
+        return RowPair(_with_excerpt(self.old, start, length), _with_excerpt(self.new, start, length))
+
     def in_full(self) -> ChangedRow:
         """Return both rows with their main and context cells, and the details that differ."""
         cells = self.old_cells | self.new_cells
@@ -148,6 +165,31 @@ class RowPair(NamedTuple):
         return ChangedRow(row.kind, row.label, before, after, news, self.net, row.section)
 
 
+def _typed_words(row: PrintedRow | None) -> str:
+    """Return a row's value if the seller has typed it. The program's own sentences are short, and are translated."""
+    if row is None or "value" not in row.cells:
+        return ""
+    text = row.cells["value"].text
+    words = dict(text.values).get("text")
+    return " ".join(words.split()) if text.template == "{text}" and isinstance(words, str) else ""
+
+
+def _first_difference(old: str, new: str) -> int:
+    for index, (old_letter, new_letter) in enumerate(zip(old, new, strict=False)):
+        if old_letter != new_letter:
+            return index
+    return min(len(old), len(new))
+
+
+def _with_excerpt(row: PrintedRow | None, start: int, length: int) -> PrintedRow | None:
+    words = _typed_words(row)
+    if row is None or not words:
+        return row
+    excerpt = f"… {words[start:]}" if start else words
+    cell = Cell(Text("{text}", text=truncate_line(excerpt, length)), figure=words)
+    return replace(row, cells=row.cells | {"value": cell})
+
+
 def _differ(old: Cell, new: Cell) -> bool:
     if old.figure is not None and new.figure is not None:
         return old.figure != new.figure
@@ -170,7 +212,7 @@ def _join_cells(row: PrintedRow | None, names: list[str]) -> Text | None:
     texts = list(_shown_texts(row, names).values())
     if not texts:
         return Text("None")
-    if row.kind == "item":  # The names of parts have commas of their own.
+    if row.kind in ("item", "scope"):  # The names of parts and the exclusions have commas of their own.
         return join_texts(texts, " · ")
     if not row.are_sentences:
         return join_texts(texts)

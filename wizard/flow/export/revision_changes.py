@@ -6,10 +6,12 @@ from collections.abc import Hashable, Iterator
 from dataclasses import replace
 from typing import Final
 
+from wizard.documents.formatting import MAX_SENTENCE_LENGTH
 from wizard.documents.package_price import PACKAGE_TITLE
 from wizard.flow.export.printed_facts import fact_rows, term_rows
 from wizard.flow.export.printed_items import item_rows
 from wizard.flow.export.printed_rows import REPRICED, PrintedRows, RowPair, paired_rows
+from wizard.flow.export.printed_scope import scope_pairs, service_content_pairs
 from wizard.flow.export.printed_sites import ONLY_SITE, PrintedSites
 from wizard.flow.export.revision_summary import summary_rows
 from wizard.flow.offers import make_offer
@@ -25,6 +27,8 @@ from wizard.model.stored.sent_result import sent_result
 from wizard.model.values.money import ZERO
 from wizard.model.values.text import Text
 
+_MAX_SUMMARY_LENGTH: Final = 200
+"""More characters of a typed text would push the price off page 1."""
 _SUBJECTS_WITHOUT_ROW: Final = ("attack", "other site")
 _GROUP_ORDER: Final = (
     *("nodes", "main site", "hardware", "further site", "branches"),
@@ -90,25 +94,38 @@ def _compare(old: Offer, new: Offer, sent: Revision) -> RevisionChanges:
         old_items = _without_amounts(old_items, hides_discount=is_package)
         new_items = _without_amounts(new_items, hides_discount=is_package)
     items = sorted(paired_rows(old_items, new_items), key=_rank)
-    statements = [*_fact_pairs(old, new), *paired_rows(term_rows(old), term_rows(new))]
+    statements = [*_fact_pairs(old, new), *scope_pairs(old, new), *paired_rows(term_rows(old), term_rows(new))]
     changed_statements = [pair for pair in statements if pair.differing_cells()]
     changed_items = [pair for pair in items if pair.differing_cells() or pair.is_repriced]
     amounts = list(summary_rows(items, changed_items))
-    details = [pair.in_full() for pair in (*changed_statements, *changed_items)]
+    contents = [pair for pair in service_content_pairs(old, new) if pair.differing_cells()]
+    # A service includes the offer's machines and VMs, so page 1 need not repeat a change of those.
+    repeats_other_rows = any(_is_machine_or_workload(pair) for pair in (*changed_statements, *changed_items))
+    on_first_page = changed_statements if repeats_other_rows else [*changed_statements, *contents]
+    opening = [pair.shortened(_MAX_SUMMARY_LENGTH) for pair in on_first_page]
+    changed_statements = [*changed_statements, *contents]
+    details = [pair.shortened(MAX_SENTENCE_LENGTH).in_full() for pair in changed_statements]
+    details += (pair.in_full() for pair in changed_items)
     if not hides_amounts and (rest := new.total_net - sent.total_net - sum(pair.net for pair in changed_items)):
         # A rebuilt revision may lack the prices of its items, as in a file that a customer was sent.
         unexplained = ChangedRow("item", Text("Other prices"), Text("As sent"), Text("new prices"), (), rest)
         amounts.append(unexplained)
         details.append(unexplained)
+    has_all_items = len(amounts) == len(changed_items) and all(map(_is_complete_in_brief, changed_items))
     return RevisionChanges(
         sent_on=sent.date,
         sent_net=sent.total_net,
         sent_currency=sent.currency,
-        summary=(*(pair.in_brief() for pair in changed_statements), *amounts),
+        summary=(*(pair.in_brief() for pair in opening), *amounts),
         details=tuple(details),
         further_losses=() if old.design.is_rebuilt else tuple(_further_losses(old, new)),
-        is_summary_complete=len(amounts) == len(changed_items) and all(map(_is_complete_in_brief, changed_items)),
+        is_summary_complete=has_all_items and opening == changed_statements,
     )
+
+
+def _is_machine_or_workload(pair: RowPair) -> bool:
+    is_fact_or_hardware = pair.row.kind == "fact" or pair.row.brief is not None
+    return is_fact_or_hardware and bool(pair.differing_cells())
 
 
 def _without_amounts(rows: PrintedRows, *, hides_discount: bool) -> PrintedRows:

@@ -114,7 +114,8 @@ def _listed_row(group: RowGroup, described: Sequence[RowPair], *, has_new_prices
     before = []
     after = []
     news: list[Text] = []
-    names_sites = len({str(pair.row.section) for pair in described}) > 1
+    # Only hardware stands at a site. The section of a service differs if it has become an option.
+    names_sites = len({str(pair.row.section) for pair in described if pair.row.brief is not None}) > 1
     for pair in described:
         row = pair.in_brief()
         label = Text("{label}, {text}", label=row.section, text=row.label) if names_sites else row.label

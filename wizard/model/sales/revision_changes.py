@@ -10,8 +10,8 @@ from typing import Literal
 from wizard.model.values.money import ZERO
 from wizard.model.values.text import Text
 
-RowKind = Literal["fact", "term", "item"]
-"""What the solution does, a term of the offer, or something that it sells."""
+RowKind = Literal["fact", "scope", "term", "item"]
+"""What the solution does, how far the price reaches, a term of the offer, or something that it sells."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -38,7 +38,7 @@ class RevisionChanges:
     sent_net: Decimal
     sent_currency: str
     summary: tuple[ChangedRow, ...]
-    """Every changed fact and term, and the amounts by group, for page 1."""
+    """Every changed fact, statement on the scope and term, and the amounts by group, for page 1."""
     details: tuple[ChangedRow, ...]
     """Every row that differs, with all that it contains."""
     further_losses: tuple[Text, ...] = ()
