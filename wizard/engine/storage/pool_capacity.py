@@ -38,6 +38,16 @@ class PoolCapacities(NamedTuple):
         return max(0, demand.disk_bytes - self.flash_bytes - self.disk_bytes, on_flash - self.flash_bytes)
 
 
+def demand_with_headroom(cluster: ResolvedCluster, context: Context) -> Demand:
+    """Return the demand that leaves the limits' headroom in each pool. The customer's own storage system gets none."""
+    demand = context.demand
+    limits = context.limits
+    if limits.storage_fill == 1 or cluster.external is not None:
+        return demand
+    flash = demand.flash and replace(demand.flash, disk_bytes=limits.with_storage_headroom(demand.flash.disk_bytes))
+    return replace(demand, disk_bytes=limits.with_storage_headroom(demand.disk_bytes), flash=flash)
+
+
 def pool_capacities(cluster: ResolvedCluster, context: Context) -> PoolCapacities | None:
     """Return the usable capacity of each pool; None if the storage is not described."""
     if not cluster.hardware.storage_specified:
