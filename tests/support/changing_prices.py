@@ -2,6 +2,7 @@
 
 from datetime import timedelta
 from decimal import Decimal
+from functools import cache
 
 from tests.support.days import DAY
 from wizard.flow.sizing import Sizer, bundled_sizer
@@ -48,3 +49,9 @@ def with_own_prices(catalogue, percent_of, day=DAY, valid_days=60):
 
 def sizer_of(catalogue):
     return Sizer(catalogue.on_sale, bundled_sizer().rulebook)
+
+
+@cache
+def sizer_with_own(*part_ids):
+    """Return a sizer in which only these parts have the seller's own price, of the same amount as the example."""
+    return sizer_of(with_own_prices(bundled_sizer().catalogue, lambda part: 100 if part.id in part_ids else None))

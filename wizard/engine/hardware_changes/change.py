@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from contextlib import suppress
+from functools import partial
 from typing import Any, NamedTuple, TypeVar
 
 from pydantic import ValidationError
@@ -26,7 +27,7 @@ from wizard.model.inputs.pins import BACKUP_PINS, PORT_PINS
 from wizard.model.labels.pin_table import backup_values, data_pools, main_nodes
 from wizard.model.parts.catalogue import Cpu, Drive, Gpu, Part, Platform
 from wizard.model.parts.configuration import ClusterConfiguration, Configuration, storage_family
-from wizard.model.parts.node_group import PoolLayout, is_quoted
+from wizard.model.parts.node_group import PoolLayout, StorageMedium, is_quoted
 from wizard.model.parts.topology import Topology
 from wizard.model.values.faults import InputFault
 from wizard.model.values.text import Text
@@ -176,8 +177,12 @@ def _steps(edit: ClusterEdit, pin: str, direction: int) -> Iterable[int]:
 
 def changed_cluster(edit: ClusterEdit, pin: str, value: Any) -> ClusterEdit:
     """Return the edit with a value; raise InputFault if the cluster could be built before and no longer can."""
+    return _buildable(edit, pin, partial(_dispatch, edit, pin, value))
+
+
+def _buildable(edit: ClusterEdit, pin: str, change: Callable[[], ClusterEdit]) -> ClusterEdit:
     try:
-        changed = _dispatch(edit, pin, value)
+        changed = change()
     except ValidationError as error:
         raise InputFault(Text("No cluster can be built with this value.")) from error
     fault = next(hardware_violations(changed.resolved, changed.context), None)
@@ -261,3 +266,12 @@ def larger_clusters(edit: ClusterEdit, pin: str) -> Iterator[ClusterEdit]:
     with suppress(InputFault):
         while pin in changeable_pins(edit.configuration, edit.index):
             yield (edit := stepped_cluster(edit, pin, 1))
+
+
+def with_more_drives(edit: ClusterEdit, medium: StorageMedium) -> Iterator[ClusterEdit]:
+    """Yield the edit with ever more drives in one of its pools, up to its limit."""
+    with suppress(InputFault):
+        while "drives_per_node" in changeable_pins(edit.configuration, edit.index):
+            count = next(drives.drive_steps(edit, 1, medium))
+            edit = _buildable(edit, "drives_per_node", partial(drives.set_drive_count, edit, count, medium))
+            yield edit

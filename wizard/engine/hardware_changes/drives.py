@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from contextlib import suppress
 
 from wizard.engine.bill_edits.pools import resize_pool
 from wizard.engine.cluster.shape import StorageKind
@@ -20,8 +21,9 @@ from wizard.model.values.faults import InputFault
 from wizard.model.values.text import Text
 
 
-def _first_pool(edit: ClusterEdit) -> PoolLayout:
-    if not (pools := data_pools(edit.cluster)):
+def _first_pool(edit: ClusterEdit, medium: StorageMedium | None = None) -> PoolLayout:
+    pools = [pool for pool in data_pools(edit.cluster) if medium in (None, pool.medium)]
+    if not pools:
         raise InputFault(Text("The VMs use the existing storage system."))
     return pools[0]
 
@@ -52,9 +54,9 @@ def _resized(edit: ClusterEdit, pool: PoolLayout, count: int) -> PoolLayout | No
     return None if loses_parity else resized
 
 
-def drive_steps(edit: ClusterEdit, direction: int) -> Iterator[int]:
+def drive_steps(edit: ClusterEdit, direction: int, medium: StorageMedium | None = None) -> Iterator[int]:
     """Yield the nearest number of drives beyond the current one that forms complete groups."""
-    pool = _first_pool(edit)
+    pool = _first_pool(edit, medium)
     counts = (pool.drive_count + direction * step for step in range(1, pool.width + pool.groups + 2))
     if (count := next((count for count in counts if _resized(edit, pool, count)), None)) is None:
         if direction > 0:
@@ -63,9 +65,9 @@ def drive_steps(edit: ClusterEdit, direction: int) -> Iterator[int]:
     yield count
 
 
-def set_drive_count(edit: ClusterEdit, count: int) -> ClusterEdit:
-    """Return the nodes, or their new storage system, with this many data drives in the first pool."""
-    pool = _first_pool(edit)
+def set_drive_count(edit: ClusterEdit, count: int, medium: StorageMedium | None = None) -> ClusterEdit:
+    """Return the nodes, or their new storage system, with this many data drives in a pool; by default the first."""
+    pool = _first_pool(edit, medium)
     if edit.resolved.shape.storage is StorageKind.SINGLE:
         raise InputFault(Text("This topology has one drive. Choose one with ZFS or RAID for more."))
     if (resized := _resized(edit, pool, count)) is None:
@@ -87,12 +89,31 @@ def set_drive(edit: ClusterEdit, drive: Drive) -> ClusterEdit:
 
 
 def set_drive_kind(edit: ClusterEdit, kind: str) -> ClusterEdit:
-    """Return the nodes with the cheapest drives of a kind that are as large as their own, or else the largest."""
-    size = _first_pool(edit).drives[-1].part.bytes
+    """Return the nodes with the cheapest drives of a kind that are as large as their own, or else the largest.
+
+    The seller's own drives come first, if the same server takes enough of them.
+    """
+    pool = _first_pool(edit)
+    size = pool.drives[-1].part.bytes
     drives = [drive for drive in options_for(edit.context.catalogue, edit.nodes.model).drives if drive.kind == kind]
     if not drives:
         raise InputFault(Text("The catalogue has no {kind}.", kind=DRIVE_KIND_LABELS[kind]))
-    return set_drive(edit, min(drives, key=lambda drive: (max(0, size - drive.bytes), drive.cents)))
+    drives.sort(key=lambda drive: (max(0, size - drive.bytes), drive.cents))
+    own = next((drive for drive in drives if edit.context.catalogue.is_listed_by_vendor(drive)), None)
+    if own is not None and own is not drives[0]:
+        with suppress(InputFault):
+            changed = _with_raw_bytes(set_drive(edit, own), own, size * pool.drive_count)
+            if changed.nodes.chassis == edit.nodes.chassis:
+                return changed
+    return set_drive(edit, drives[0])
+
+
+def _with_raw_bytes(edit: ClusterEdit, drive: Drive, raw_bytes: int) -> ClusterEdit:
+    """Return the nodes with enough drives of their model for a raw capacity each; raise InputFault at the limit."""
+    medium = next(pool.medium for pool in data_pools(edit.cluster) if pool.drives[-1].part.bytes == drive.bytes)
+    while _first_pool(edit, medium).drive_count * drive.bytes < raw_bytes:
+        edit = set_drive_count(edit, next(drive_steps(edit, 1, medium)), medium)
+    return edit
 
 
 def set_single_drive(edit: ClusterEdit, storage: str) -> ClusterEdit:

@@ -8,7 +8,7 @@ from typing import Final, NamedTuple
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QFrame, QGridLayout, QSizePolicy
 
-from wizard.flow.configurator.part_summary import describe_hardware_changes
+from wizard.flow.configurator.part_summary import describe_hardware_changes, explain_dearer_reduction
 from wizard.model.inputs.project import Project
 from wizard.model.labels.names import join_texts
 from wizard.model.values.money import ZERO
@@ -24,6 +24,8 @@ _MAX_CHANGES: Final = 3
 class _Action(NamedTuple):
     changes: list[Text]
     difference: Decimal
+    surprise: Text | None
+    """Why the price has risen although the hardware is smaller."""
 
 
 class LastActionLine(QFrame):
@@ -59,6 +61,8 @@ class LastActionLine(QFrame):
     def show_state(self, remark: str, limit: str) -> None:
         """Show the limit that refused a change, or else the last edit with its ``remark``."""
         action = None if limit else self._last_action()
+        if action is not None and action.surprise is not None:
+            remark = f"{localise(action.surprise)} {remark}".strip()
         headline = limit
         brief = "" if limit else remark
         full = brief
@@ -93,7 +97,8 @@ class LastActionLine(QFrame):
         difference = (assessment.offer_total_net or ZERO) - (earlier.offer_total_net or ZERO)
         if not changes and not difference and earlier.part_states == assessment.part_states:
             return None
-        return _Action(changes, difference)
+        surprise = explain_dearer_reduction(earlier.chosen, assessment.chosen) if difference > 0 else None
+        return _Action(changes, difference, surprise)
 
     def _on_undo(self) -> None:
         self._session.undo()
