@@ -13,6 +13,7 @@ from tests.support.deals import (
     machines,
     with_budget,
 )
+from tests.support.engine.kept_deals import accepted
 from wizard.flow.offer.replaced_parts import describe_replaced_parts
 from wizard.flow.scenarios.design_notices import design_notices
 from wizard.flow.scenarios.design_prices import FurtherPrices
@@ -90,7 +91,7 @@ def test_hardware_that_is_too_full_gets_more_of_its_own_parts():
     ],
 )
 def test_the_rules_decide_on_a_further_node(rules, nodes, state):
-    deal = with_vms(deal_of(30, rules=rules).send(), 36)
+    deal = with_vms(Deal(accepted(deal_of(30, rules=rules).send().project)), 36)
     assert (deal.hardware.clusters[0].nodes, deal.assessment.part_states["servers"]) == (nodes, state)
 
 

@@ -3,7 +3,7 @@
 import pytest
 
 from tests.support.deals import deal_of, machines
-from tests.support.engine.kept_deals import nodes_of, sent_project, states, switch_models, with_changed_vms
+from tests.support.engine.kept_deals import accepted, nodes_of, sent_project, states, switch_models, with_changed_vms
 from wizard.engine.requirements.design_standard import subscription_level
 from wizard.model.values.units import GIB
 
@@ -29,12 +29,12 @@ def sent_hardware(project):
     ],
 )
 def test_a_cluster_gets_the_smallest_addition_that_suffices(sizes, nodes, drives):
-    """Three nodes were sent for 30 VMs, each with 32 cores, five drives and 288 GiB in all its memory slots.
+    """Three nodes were ordered for 30 VMs, each with 32 cores, five drives and 288 GiB in all its memory slots.
 
     One node may fail. The other two have 576 GiB, and 840 GiB of VMs with their overhead need four. 240 vCPUs need
     60 cores beside those for Ceph.
     """
-    project = sent_project(30, surcharge=ANY_PRICE)
+    project = accepted(sent_project(30))
     (sent,) = sent_hardware(project).clusters[0].groups
     deal = with_changed_vms(project, **sizes)
     offered = nodes_of(deal)
@@ -82,7 +82,7 @@ def test_nodes_that_were_chosen_by_hand_get_no_addition():
 
 def test_a_mesh_that_the_seller_prescribed_gets_no_switches_with_a_further_node():
     project = sent_project(30, surcharge=ANY_PRICE, preferences__topology="hci-ceph-mesh")
-    deal = with_changed_vms(project, memory="16 GiB")
+    deal = with_changed_vms(project, vcpus=8)
     assert (nodes_of(deal).count, switch_models(deal), states(deal)) == (4, [], {"": "kept"})
 
 
@@ -97,5 +97,5 @@ def test_a_backup_server_gets_more_of_its_own_drives():
 
 def test_a_backup_server_that_is_far_too_small_is_replaced():
     """Eight drives of 4 TB hold less than half of four VMs of 20 TiB."""
-    deal = with_changed_vms(sent_project(4), disk="20 TiB")
+    deal = with_changed_vms(accepted(sent_project(4)), disk="20 TiB")
     assert (deal.assessment.part_states["backup"], deal.design.blockers) == ("automatic", ())

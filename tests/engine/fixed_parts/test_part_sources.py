@@ -24,6 +24,8 @@ LARGE_SERVER = "sp6-1u-10n"
 SMALL_SERVER = "am5-1u"
 BACKUP_SERVER = "backup-2u-8lff"
 DEAR_SWITCH = "sw-s5224f"
+ANY_PRICE = {"choice.priced_model_surcharge": 1, "kept.surcharge": 1}
+"""Surcharges at which a priced model stays."""
 
 
 def levels_of(deal):
@@ -43,7 +45,7 @@ def type_backup_price(deal, amount):
 @pytest.fixture(scope="module")
 def priced():
     """Thirty VMs on large servers, with typed prices for those and for the backup server."""
-    deal = deal_of(30, "site name", rules={"choice.priced_model_surcharge": 1})
+    deal = deal_of(30, "site name", rules=ANY_PRICE)
     return type_backup_price(deal.type_server_price(20_000), 7000).project
 
 
@@ -150,20 +152,19 @@ def test_servers_with_a_typed_price_keep_their_models_when_they_are_sized_again(
 
 
 def test_a_price_for_the_backup_server_alone_does_not_hold_the_model_of_the_nodes():
-    deal = type_backup_price(deal_of(30, rules={"choice.priced_model_surcharge": 1}), 7000)
+    deal = type_backup_price(deal_of(30, rules=ANY_PRICE), 7000)
     assert models_of(with_changed_vms(deal.project, count=3)) == (SMALL_SERVER, BACKUP_SERVER)
 
 
 def test_a_price_for_the_nodes_alone_does_not_hold_the_model_of_the_backup_server():
-    deal = deal_of(30, rules={"choice.priced_model_surcharge": 1}).type_server_price(20_000)
+    deal = deal_of(30, rules=ANY_PRICE).type_server_price(20_000)
     deal.answer({"workload.groups.0.count": 3, "preferences.standard": "standard"})
     assert models_of(deal) == (LARGE_SERVER, SMALL_SERVER)
 
 
 @pytest.mark.parametrize("is_sent", [False, True])
 def test_among_several_sites_the_priced_one_keeps_its_model(is_sent):
-    rules = {"choice.priced_model_surcharge": 1}
-    deal = deal_of(30, "branch", backup__wanted=False, rules=rules).type_server_price(20_000)
+    deal = deal_of(30, "branch", backup__wanted=False, rules=ANY_PRICE).type_server_price(20_000)
     project = without_stored_hardware(deal.send().project) if is_sent else deal.project
     deal = with_changed_vms(project, count=3)
     assert [nodes_of(deal, site).chassis_id == LARGE_SERVER for site in (0, 1)] == [True, False]

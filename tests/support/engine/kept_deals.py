@@ -14,6 +14,12 @@ def sent_project(guests, *features, surcharge=None, **answers):
     return send(deal_of(guests, *features, rules=rules, **answers).project)
 
 
+def accepted(project):
+    """Return the project whose only revision the customer has accepted."""
+    (revision,) = project.revisions
+    return project.model_copy(update={"revisions": (revision.model_copy(update={"outcome": "accepted"}),)})
+
+
 def with_changed_vms(project, **sizes):
     """Return the deal in which the first group of VMs has another count or other sizes."""
     return Deal(with_answers(project, {f"workload.groups.0.{name}": size for name, size in sizes.items()}))

@@ -58,6 +58,12 @@ def revision_to_start_from(project: Project) -> Revision | None:
     return project.revisions[-1]
 
 
+def continues_an_order(project: Project) -> bool:
+    """Return whether the project starts from hardware that the customer has accepted, and so may already have."""
+    is_accepted = any(revision.outcome == "accepted" for revision in project.revisions)
+    return is_accepted and revision_to_start_from(project) is not None
+
+
 def revision_with_kept_hardware(project: Project) -> Revision | None:
     """Return the revision to start from, if no requirement at all has changed since."""
     if (sent := revision_to_start_from(project)) is None:
