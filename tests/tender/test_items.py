@@ -194,6 +194,31 @@ def test_an_optional_item_is_not_in_the_bid(tmp_path, project):
         assert row_state(answer) == state
 
 
+@pytest.mark.parametrize("name", ["Migration workshop", "Move 60 VMs to Proxmox"])
+@pytest.mark.parametrize(
+    ("services", "blocks", "is_named"), [(None, False, True), ((), True, False), (("migration",), False, False)]
+)
+def test_only_its_mark_says_whether_an_item_is_the_work_that_a_row_asks_for(
+    tmp_path, project, name, services, blocks, is_named
+):
+    rows = listed(tmp_path, "The supplier must migrate all existing virtual machines.")
+    item = {"id": "a", "text": name, "unit_net": 900, "services": services}
+    project = with_yes(with_answer(project, "offer.positions", [item]), rows)
+    answers = answers_of(rows, project)
+    assert bool(list(check_answers(answers))) == blocks
+    assert any(name in str(task.text) for task in answer_tasks(answers)) == is_named
+    assert bool(advice_of(rows, project).missed) == blocks
+
+
+def test_a_yes_that_cites_an_unmarked_service_is_named(tmp_path, project):
+    rows = listed(tmp_path, "The supplier must migrate all existing virtual machines.")
+    project = with_yes(with_answer(project, "offer.positions", [{"id": "a", "text": "Workshop", "unit_net": 9}]), rows)
+    (answer,) = answers_of(rows, project)
+    project = toggle_fact(project, answer, next(fact for fact in bid_facts(offer_of(project)) if fact.is_own_item))
+    (task,) = answer_tasks(answers_of(rows, project))
+    assert "Workshop" in str(task.text)
+
+
 def test_an_own_item_meets_a_row_while_the_bid_has_it(tmp_path, project):
     rows = listed(tmp_path, UPS)
     own = {"id": "a", "text": "Example UPS 5000", "group": "other", "unit_net": Decimal(3000)}

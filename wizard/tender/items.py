@@ -9,9 +9,8 @@ from typing import Final
 
 from wizard.documents.proofs.collect import collect_proofs
 from wizard.documents.proofs.delivery import shortest_ups_runtime
-from wizard.flow.offer.services import service_key_of
-from wizard.model.inputs.offer_terms import KEPT_HEADING, LICENCE_HEADING, ROUNDING_ID
-from wizard.model.inputs.tender import OWN_ITEM_SUBJECT, Amount, Proof, Requirement
+from wizard.model.inputs.offer_terms import KEPT_HEADING, LICENCE_HEADING, ROUNDING_ID, WORK_HEADINGS
+from wizard.model.inputs.tender import OWN_ITEM_SUBJECT, Amount, Answer, Proof, Requirement
 from wizard.model.labels.names import abbreviate_names, join_texts, join_with_and
 from wizard.model.parts.catalogue import Switch, TapeDrive
 from wizard.model.parts.ups import UPS_HEADING
@@ -20,7 +19,7 @@ from wizard.model.values.text import Text
 from wizard.model.values.units import SECONDS_PER_MINUTE
 from wizard.tender.condition_checks import proves_condition
 from wizard.tender.parsing.conditions import RequirementCondition
-from wizard.tender.parsing.items import SERVICE_ITEMS, BidItem, names_service, requested_items
+from wizard.tender.parsing.items import SERVICE_ITEMS, BidItem, named_service_when_sent, requested_items
 
 ITEM_LABELS: Final[Mapping[str, Text]] = {
     "switches": Text("Switches"),
@@ -33,7 +32,7 @@ ITEM_LABELS: Final[Mapping[str, Text]] = {
     "licences": Text("Microsoft licences"),
 }
 _ABSENT: Final = "absent"
-_SERVICE_GROUPS: Final = ("services", "training")
+_UNMARKED: Final = "unmarked"
 
 
 def bid_facts(offer: Offer) -> tuple[Proof, ...]:
@@ -44,7 +43,7 @@ def bid_facts(offer: Offer) -> tuple[Proof, ...]:
     lines = [line for line in offer.lines if line.counted and line.quantity and line.group != KEPT_HEADING]
     found = {fact.subject: fact for fact in _item_facts(offer, lines)}
     items = (found.get(item) or _fact(item, Text("not included"), kinds=(_ABSENT,)) for item in ITEM_LABELS)
-    own = (_own_item_fact(line) for line in lines if line.own and line.key != ROUNDING_ID)
+    own = (_own_item_fact(line, offer) for line in lines if line.own and line.key != ROUNDING_ID)
     return (*proofs, *items, *own)
 
 
@@ -63,9 +62,17 @@ def _line_fact(item: str, lines: Sequence[OfferLine], amount: Amount | None = No
     return replace(fact, label=text.filled(position=abbreviate_names(positions)))
 
 
-def _own_item_fact(line: OfferLine) -> Proof:
+def _own_item_fact(line: OfferLine, offer: Offer) -> Proof:
     label = Text("Item {position}", position=line.position)
-    return Proof(OWN_ITEM_SUBJECT, "", label, _describe_lines([line]), key=own_item_key(line))
+    kinds = frozenset({_UNMARKED} if line in offer.unmarked_work else ())
+    return Proof(OWN_ITEM_SUBJECT, "", label, _describe_lines([line]), kinds=kinds, key=own_item_key(line))
+
+
+def unmarked_items(condition: RequirementCondition, facts: Sequence[Proof]) -> tuple[Proof, ...]:
+    """Return the bidder's items that may be the service that a condition asks for. Only the bidder knows."""
+    if condition.subject not in SERVICE_ITEMS:
+        return ()
+    return tuple(fact for fact in facts if _UNMARKED in fact.kinds)
 
 
 def own_item_key(line: OfferLine) -> str:
@@ -90,7 +97,7 @@ def _item_facts(offer: Offer, lines: Sequence[OfferLine]) -> Iterator[Proof]:
     if copies is not None and copies.offsite and offer.design.includes_backup:
         yield _fact("offsite copy", Text("included"))
     for service in SERVICE_ITEMS:
-        if work := [line for line in lines if _is_service(line, service)]:
+        if work := [line for line in lines if _is_service(line, service, offer)]:
             days = Amount("count", sum(Fraction(line.quantity) for line in work))
             yield _line_fact(service, work, days if all(line.unit == "day" for line in work) else None)
     if licences := [line for line in lines if line.group == LICENCE_HEADING]:
@@ -98,10 +105,12 @@ def _item_facts(offer: Offer, lines: Sequence[OfferLine]) -> Iterator[Proof]:
         yield _line_fact("licences", licences, kinds=kinds)
 
 
-def _is_service(line: OfferLine, service: BidItem) -> bool:
-    if not line.own or line.group not in _SERVICE_GROUPS:
+def _is_service(line: OfferLine, service: BidItem, offer: Offer) -> bool:
+    if not offer.is_sent_without_marks:
+        return line.includes(service)
+    if not line.own or line.group not in WORK_HEADINGS:
         return False
-    return service_key_of(line.key) == service or names_service(str(line.text), service)
+    return line.key.removeprefix("service.") == service or named_service_when_sent(str(line.text), service)
 
 
 def _device_facts(offer: Offer, lines: Sequence[OfferLine]) -> Iterator[Proof]:
@@ -138,6 +147,14 @@ def meets_request(fact: Proof, condition: RequirementCondition) -> bool:
     if fact.amount is None:
         condition = replace(condition, amount=None)
     return not is_absent(fact) and proves_condition(fact, condition)
+
+
+def unproven_work(answer: Answer) -> tuple[Proof, ...]:
+    """Return the unmarked services that an answer may rest on, including those that the bidder has cited."""
+    if answer.unmarked:
+        return answer.unmarked
+    conditions = requested_items(answer.requirement)
+    return tuple(dict.fromkeys(fact for condition in conditions for fact in unmarked_items(condition, answer.proofs)))
 
 
 def asked_items(requirement: Requirement, asks_item: bool | None) -> tuple[RequirementCondition, ...]:

@@ -22,7 +22,7 @@ from wizard.model.results.backup import RAIDZ_RESTORE
 from wizard.model.sales.offer import Offer
 from wizard.model.values.judgement import Level
 from wizard.model.values.text import Language, Text
-from wizard.tender.items import bid_facts, describe_item_question, is_absent
+from wizard.tender.items import bid_facts, describe_item_question, is_absent, unproven_work
 from wizard.tender.shortfalls import doubtful_figures
 
 _GROWTH = re.compile("growth|wachstum|zuwachs", re.IGNORECASE)
@@ -77,7 +77,7 @@ def limit_tasks(offer: Offer, language: Language) -> Iterator[BidTask]:
 
 
 def answer_tasks(answers: Sequence[Answer]) -> Iterator[BidTask]:
-    """Yield each explained yes against a figure, and the scored rows without a yes."""
+    """Yield each yes that is against a figure or rests on an unmarked item, and the scored rows without a yes."""
     without_yes = defaultdict[Text, list[Requirement]](list)
     for answer in answers:
         row = answer.requirement
@@ -88,6 +88,10 @@ def answer_tasks(answers: Sequence[Answer]) -> Iterator[BidTask]:
             yield BidTask(
                 "compare", describe_item_question(row.name, answer.doubted), Text("You answered yes"), row=row
             )
+        if answer.status in MET_STATUSES and (unmarked := unproven_work(answer)):
+            text = Text("Your yes to {name} may rest on {items}. Check that, and set “Service” in the item’s Details.")
+            items = join_texts([Text("“{words}”", words=fact.value) for fact in unmarked])
+            yield BidTask("compare", text.filled(name=row.name, items=items), Text("You answered yes"), row=row)
         if row.klass not in ("evaluated", "unknown"):
             continue
         if answer.status in ("not", "partly"):

@@ -132,18 +132,17 @@ def test_the_bill_states_the_ports_that_reused_servers_need():
 
 
 @pytest.mark.parametrize(
-    ("text", "group", "excluded", "not_excluded"),
+    ("services", "excluded", "not_excluded"),
     [
-        ("Installation", "services", "The migration of your VMs", "'Installation, and"),
-        ("Umzug der VMs", "services", "'Installation'", "migration of your VMs"),
-        ("Professional services", "services", "'Training'", "migration of your VMs"),
-        ("Freight", "other", "The rack, power distribution", "(see optional items)"),
-        ("Rack, 42 U", "other", "'Training'", "The rack, power distribution"),
+        (["installation"], "The migration of your VMs", "'Installation, and"),
+        (["migration"], "'Installation'", "migration of your VMs"),
+        (["installation", "migration"], "'Training'", "migration of your VMs"),
+        ([], "The rack, power distribution", "(see optional items)"),
     ],
 )
-def test_an_item_ends_only_its_own_exclusion(text, group, excluded, not_excluded):
+def test_an_item_ends_only_its_own_exclusion(services, excluded, not_excluded):
     deal = deal_of(8)
-    item = OwnPosition(id="own.1", text=text, group=group, quantity=1, unit_net="900.00")
+    item = OwnPosition(id="own.1", text="Our work", services=services, quantity=1, unit_net="900.00")
     page = printed(deal.apply(replace_offer_lists(deal.project, positions=(item,))))
     assert excluded in page
     assert not_excluded not in page

@@ -31,6 +31,10 @@ def service(text, **fields):
     return offer_line(text, **{"group": "services", "own": True, "key": "own"} | fields)
 
 
+def migration(**fields):
+    return service("Moving", services=("migration",), **fields)
+
+
 @pytest.mark.parametrize(
     ("answers", "fields", "vat", "states_tax"),
     [
@@ -71,8 +75,9 @@ TAPE_DRIVE = offer_line("tape", article=Article(includes=("sas-cable",)))
         (offer_line("rail"), {}, None),
         (offer_line("rail"), {"view": "customer"}, FOR_SELLER),
         (offer_line("rail"), {"accepted": (AcceptedWarning(RISK, "One rack"),)}, RISK),
-        (service("Migration"), {}, CONVERSION),
-        (service("Migration", kind="optional"), {}, None),
+        (migration(), {}, CONVERSION),
+        (migration(kind="optional"), {}, None),
+        (service("Travel expenses"), {}, None),
         (TAPE_DRIVE, {}, CABLE),
         (replace(TAPE_DRIVE, kind="optional"), {}, None),
     ],
@@ -85,24 +90,47 @@ def test_a_finding_is_stated_unless_something_that_is_sold_or_agreed_settles_it(
 
 
 @pytest.mark.parametrize(
-    ("line", "sold", "optional", "is_unnamed"),
+    ("line", "sold", "optional", "is_unmarked"),
     [
-        (service("Migration"), {"migration"}, set(), False),
-        (service("Migration", kind="optional"), set(), {"migration"}, False),
-        (service("Migration", kind="text"), set(), set(), False),
-        (service("Migration hotline", per="year"), set(), set(), False),
+        (migration(), {"migration"}, set(), False),
+        (migration(group="other"), {"migration"}, set(), False),
+        (migration(kind="optional"), set(), {"migration"}, False),
+        (migration(kind="text"), set(), set(), False),
+        (service("Migration"), set(), set(), True),
+        (service("Migration", services=()), set(), set(), False),
+        (service("Migration", kind="optional"), set(), set(), False),
         (service("Migration cable", group="network"), set(), set(), False),
-        (service("Professional services"), set(), set(), True),
-        (service("Professional services", kind="optional"), set(), set(), False),
-        (service("Project management"), set(), set(), False),
-        (service("Course book", group="training"), set(), set(), False),
+        (service("Course book", group="training"), set(), set(), True),
     ],
 )
-def test_only_one_off_work_in_the_total_is_promised(line, sold, optional, is_unnamed):
-    offer = offer_with(service("Installation"), line)
+def test_only_marked_work_in_the_total_is_promised(line, sold, optional, is_unmarked):
+    offer = offer_with(service("Setup", services=("installation",)), line)
     facts = offer_facts(offer)
     assert (facts.services, facts.optional_services) == ({"installation", *sold}, optional)
-    assert (facts.has_unnamed_work, sells_migration(offer)) == (is_unnamed, bool(sold))
+    assert (bool(offer.unmarked_work), sells_migration(offer)) == (is_unmarked, bool(sold))
+
+
+@pytest.mark.parametrize(
+    ("line", "sold", "is_unnamed"),
+    [
+        (service("Migration workshop"), {"migration"}, False),
+        (service("Migration", kind="optional"), set(), False),
+        (service("Migration hotline", per="year"), set(), False),
+        (service("Professional services"), set(), True),
+        (service("Project management"), set(), False),
+    ],
+)
+def test_a_revision_sent_without_marks_keeps_what_its_names_promised(line, sold, is_unnamed):
+    offer = offer_with(line, draft=False, has_service_marks=False)
+    facts = offer_facts(offer)
+    assert (facts.services, facts.has_unnamed_work, offer.unmarked_work) == (sold, is_unnamed, ())
+
+
+def test_an_unmarked_service_qualifies_only_the_exclusions_of_work():
+    findings = (replace(CONVERSION, exclusion=name_of("Conversion")), replace(RISK, exclusion=name_of("Storage")))
+    offer = offer_with(service("Travel expenses"))
+    offer = replace(offer, sized=replace(offer.sized, findings=findings))
+    assert list(map(str, offer.exclusions)) == ["Conversion, except for the items listed", "Storage"]
 
 
 @pytest.fixture(scope="module")

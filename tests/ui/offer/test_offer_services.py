@@ -5,13 +5,15 @@ from __future__ import annotations
 import pytest
 from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest
-from PySide6.QtWidgets import QPushButton
+from PySide6.QtWidgets import QAbstractButton, QPushButton
 
 from tests.support.ui.at_offer import open_documents
 from tests.support.ui.offer_page import items_tab
 from tests.support.ui.offer_totals import edit_cell
 from tests.support.ui.person import Person
+from wizard.flow.offer.position_edits import add_position
 from wizard.model.inputs.answers import with_answer
+from wizard.model.values.text import Text
 from wizard.ui.offer.items.grid_model import COLUMN_NUMBERS
 
 pytestmark = pytest.mark.slow
@@ -61,6 +63,7 @@ def test_a_service_text_is_edited_confirmed_and_saved_as_the_standard(person: Pe
     assert editor.note.isVisible()
     assert not texts.remember.button.isVisible()
     person.click(editor.confirm_button)
+    person.wait()
     assert not editor.note.isVisible()
     person.click(texts.remember.button)
     (saved,) = person.session.services.vendor_details("en").service_texts
@@ -81,3 +84,34 @@ def test_the_example_rate_is_counted_and_reached_like_other_example_prices(perso
     edit_cell(person, tab.grid, tab.grid.currentIndex().row(), COLUMN_NUMBERS["unit_net"], "1250")
     assert tab.examples_button.accessibleName() == f"{items} example prices"
     assert open_documents(person).card.prices.summary.text().startswith(f"{items} example prices")
+
+
+def marks(person: Person) -> list[tuple[str, ...] | None]:
+    return [position.services for position in person.session.project.offer.positions]
+
+
+def test_advice_asks_once_what_a_custom_service_is_and_its_details_change_the_answer(person: Person) -> None:
+    project = add_position(person.session.project, "Move the VMs", unit_net=9000)
+    person.session.apply_change(add_position(project, "Travel expenses", unit_net=300), Text("Item added"))
+    advice = open_documents(person).card.advice
+    advice.go_to_point()
+    person.wait()
+    person.click(person.found(QPushButton, "mark-own-2"))
+    person.wait()
+    assert "Travel expenses" not in person.words(advice)
+    assert person.words(advice).count("Move the VMs") == 1
+    person.click(person.found(QPushButton, "mark-own-1-migration"))
+    assert marks(person) == [("migration",), ()]
+    person.session.undo()
+    person.wait()
+    assert marks(person) == [None, ()]
+
+    person.click(person.found(QAbstractButton, "tab-prices"))
+    tab = items_tab(person)
+    tab.grid.setCurrentIndex(tab.model.index(tab.model.rowCount() - 1, 0))
+    person.click(person.found(QPushButton, "position-details"))
+    person.choose("offer.position.own-2.services", "Training")
+    person.wait()
+    assert marks(person) == [None, ("training",)]
+    person.choose("offer.position.own-2.services", "Not specified")
+    assert marks(person) == [None, None]

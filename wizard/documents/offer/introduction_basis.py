@@ -4,17 +4,17 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 from datetime import date
-from typing import Any, Final
+from typing import Any, Final, get_args
 
 from wizard.documents.offer.key_facts import key_facts
 from wizard.documents.offer.opening import describe_contract_end
 from wizard.documents.offer.proposal import describe_proposal
 from wizard.model.inputs.part_requirements import digest_of
-from wizard.model.results.deal_facts import design_facts
+from wizard.model.results.deal_facts import Service, design_facts
 from wizard.model.sales.offer import Offer
+from wizard.model.sales.offer_facts import offer_facts
 from wizard.model.values.text import Text
 
-_SERVICE_KEYS: Final = ("service.installation", "service.migration", "service.training")
 _BACKUP_KINDS: Final = ("no-backup", "own-backup", "slow-link")
 
 
@@ -29,8 +29,8 @@ def introduction_basis(offer: Offer, text: str) -> dict[str, str]:
         _figures(describe_contract_end(offer)),
     ]
     basis = {"count": str(offer.assessment.demand.guests), "solution": digest_of(solution)}
-    sold = {line.key for line in offer.lines if line.counted}
-    basis["services"] = ", ".join(key for key in _SERVICE_KEYS if key in sold)
+    sold = offer_facts(offer).services
+    basis["services"] = ", ".join(f"service.{service}" for service in get_args(Service) if service in sold)
     by_subject: dict[str, list[Any]] = {}
     facts = key_facts(offer) if design.has_nodes else []
     has_failover = bool(design_facts(design).failovers)

@@ -29,6 +29,8 @@ def automatic_offer_number(offer: Offer) -> str:
     texts += ((position.id, position.text) for position in offer.project.offer.positions)
     for position in offer.project.offer.positions:
         texts += ((position.id, text) for text in position.scope_texts)
+        if position.services is not None:
+            texts.append((position.id, " ".join(position.services)))
     if offer.project.offer.introduction is not None:
         texts.append(("introduction", offer.project.offer.introduction.text))
     content: list[object] = [offer.assessment.fingerprint, offer.topology, terms, offer.vendor]

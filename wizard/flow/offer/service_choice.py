@@ -7,7 +7,7 @@ from datetime import date
 from decimal import Decimal
 
 from wizard.flow.offer.design_total import offered_total
-from wizard.flow.offer.position_edits import standard_service_named
+from wizard.flow.offer.position_edits import standard_name_key
 from wizard.flow.offer.services import (
     has_proposed_services,
     is_edited,
@@ -24,7 +24,7 @@ from wizard.model.values.money import ZERO
 from wizard.model.values.text import Text
 
 _FURTHER_SERVICES = {"design": Text("design"), "acceptance": Text("tests"), "training": Text("training")}
-_PROPOSED_FIELDS = {"id", "text", "group", "unit", "quantity", "unit_net", "proposed"}
+_PROPOSED_FIELDS = {"id", "text", "group", "unit", "quantity", "unit_net", "proposed", "services"}
 
 
 @dataclass(frozen=True, slots=True)
@@ -90,10 +90,17 @@ def service_choice(project: Project, proposed: Project, design: Design, on: date
 
 def name_missing_services(project: Project, choice: ServiceChoice | None) -> Text | None:
     """Name the work that the total lacks, unless the seller has entered services of their own."""
-    has_own_services = any(position.group == "services" for position in project.offer.positions)
+    has_own_services = any(map(_may_be_installation_or_migration, project.offer.positions))
     if choice is None or choice.is_included or has_own_services:
         return None
     return Text("installation and migration") if choice.has_migration else Text("installation")
+
+
+def _may_be_installation_or_migration(position: OwnPosition) -> bool:
+    services = position.marked_services
+    if services is None:
+        return position.group == "services"
+    return "installation" in services or "migration" in services
 
 
 def _has_user_input(position: OwnPosition) -> bool:
@@ -101,5 +108,5 @@ def _has_user_input(position: OwnPosition) -> bool:
     key = service_key(position)
     if key is None or is_edited(position):
         return True
-    has_standard_text = standard_service_named(position) == key
+    has_standard_text = standard_name_key(position) == key
     return not has_standard_text or not position.model_dump(exclude_defaults=True).keys() <= _PROPOSED_FIELDS

@@ -4,19 +4,17 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterator, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import cached_property
 from typing import Final
 
-from wizard.flow.offer.position_edits import standard_service_named
 from wizard.flow.offer.services import (
     count_guests,
     count_installed_equipment,
     has_identical_branches,
     migrated_groups,
-    service_key,
 )
-from wizard.model.inputs.offer_terms import ROUNDING_ID, SCOPE_PARTS, OwnPosition, ScopePart
+from wizard.model.inputs.offer_terms import SCOPE_PARTS, WORK_HEADINGS, OwnPosition, ScopePart
 from wizard.model.inputs.seller_text import SellerText
 from wizard.model.labels.names import SALES_UNIT_LABELS, join_texts
 from wizard.model.results.deal_facts import DealFacts
@@ -68,7 +66,6 @@ _EQUIPMENT_LABELS: Final = {
     "standby": Text("the failover to the standby site"),
 }
 _EFFORTS: Final = {"day": Text("{n:day|days}"), "hour": Text("{n:hour|hours}"), "month": Text("{n:month|months}")}
-_WORK_HEADINGS: Final = ("services", "training")
 
 
 @dataclass(frozen=True)
@@ -78,10 +75,22 @@ class SoldService:
     offer: Offer
     line: OfferLine
     position: OwnPosition
-    key: str | None
-    """The key in ``STANDARD_SERVICES``, if the item is one of them."""
-    figures: Mapping[str, int]
-    """The machines or VMs that its days include."""
+    keys: tuple[str, ...]
+    """The keys of the ``STANDARD_SERVICES`` that the item includes."""
+
+    @property
+    def key(self) -> str | None:
+        """The key in ``STANDARD_SERVICES``, if the item is exactly one of them."""
+        return self.keys[0] if len(self.keys) == 1 else None
+
+    @cached_property
+    def figures(self) -> Mapping[str, int]:
+        """The machines or VMs that its days include."""
+        return {name: count for key in self.keys for name, count in _figures(key, self.offer).items()}
+
+    @property
+    def _single_services(self) -> list[SoldService]:
+        return [replace(self, keys=(key,)) for key in self.keys]
 
     @cached_property
     def facts(self) -> DealFacts:
@@ -90,16 +99,15 @@ class SoldService:
     @property
     def is_listed(self) -> bool:
         """Whether the chapter has a row for it. Other items, such as freight, get one only with a text."""
-        if self.key is not None or self.position.scope_texts:
+        if self.keys or self.position.scope_texts:
             return True
-        is_generated = self.position.id == ROUNDING_ID or self.position.priced_for is not None
-        return self.line.group in _WORK_HEADINGS and not is_generated
+        return self.line.group in WORK_HEADINGS and not self.position.is_generated
 
     @property
     def basis(self) -> dict[str, str]:
         """The facts that an edited text is written for."""
         facts = {"quantity": f"{self.line.quantity.normalize():f}", "unit": self.line.unit}
-        if self.key is None:  # Only its description says what a custom item contains.
+        if not self.keys:  # Only its description says what a custom item contains.
             facts["item"] = self.position.text
         return facts | {name: str(count) for name, count in self.figures.items()}
 
@@ -109,6 +117,9 @@ class SoldService:
 
     def standard_text(self, part: ScopePart) -> Text | None:
         """Return the partner's standard text, else ours."""
+        if len(self.keys) > 1:
+            texts = [text for service in self._single_services if (text := service.standard_text(part))]
+            return join_texts(texts, " ") if texts else None
         for saved in self.offer.particulars.service_texts:
             if (saved.service, saved.part) == (self.key, part):
                 return Text("{text}", text=saved.text)
@@ -178,6 +189,9 @@ class SoldService:
         return ScopeText(self.standard_text(part), own)
 
     def _contents(self) -> Text | None:
+        if len(self.keys) > 1:
+            contents = [text for service in self._single_services if (text := service._contents())]
+            return join_texts(contents, "; ") if contents else None
         if self.key == "acceptance":
             return _name_tests(self.facts)
         if not self.figures:
@@ -230,12 +244,11 @@ def sold_services(offer: Offer) -> list[SoldService]:
     for line in offer.lines:
         position = positions.get(line.key)
         if position is not None and line.counted:
-            key = service_key(position) or standard_service_named(position)
-            services.append(SoldService(offer, line, position, key, _figures(key, offer)))
+            services.append(SoldService(offer, line, position, position.marked_services or ()))
     return services
 
 
-def _figures(key: str | None, offer: Offer) -> dict[str, int]:
+def _figures(key: str, offer: Offer) -> dict[str, int]:
     counts = Counter[str]()
     if key == "installation":
         counts = count_installed_equipment(offer)

@@ -96,7 +96,7 @@ class DealFacts:
     """Those that the total includes."""
     optional_services: frozenset[Service] = frozenset()
     has_unnamed_work: bool = False
-    """Whether a custom service is sold whose name does not say what it includes."""
+    """Only in a revision sent without marks: whether a service's name did not say what it includes."""
     needs_migration: bool = False
     reinstalled_servers: int = 0
     """The reused servers that run another hypervisor today."""

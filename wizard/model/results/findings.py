@@ -55,7 +55,7 @@ class Finding:
 
     @property
     def is_resolved_by_services(self) -> bool:
-        """Whether it warns of missing work, and so does not apply to an offer with services."""
+        """Whether it warns of missing work, and so does not apply to an offer that sells this work."""
         if not self.key:  # this was then the rule's only warning for the seller
             return self.seller_only and self.rule == CONVERSION_WORK_KEY.partition("/")[0]
         return self.key == CONVERSION_WORK_KEY

@@ -186,8 +186,8 @@ def requested_items(requirement: Requirement) -> tuple[RequirementCondition, ...
     return _requested_items(requirement.full_text[:_MAX_TEXT_LENGTH], requirement.headings)
 
 
-def names_service(text: str, item: BidItem) -> bool:
-    """Return whether the description of an offer's item names a service."""
+def named_service_when_sent(text: str, item: BidItem) -> bool:
+    """Return whether an item's description stood for a service, in a bid that was sent before items had marks."""
     return _PATTERNS[item].search(text.lower()) is not None
 
 

@@ -7,7 +7,6 @@ from functools import lru_cache
 from typing import Final, NamedTuple
 
 from wizard.flow.offer.bid_blocks import OWN_ITEM, SERVER_KINDS, BidBlock
-from wizard.flow.offer.services import service_key_of
 from wizard.importers.columns.headings import compile_patterns
 from wizard.model.inputs.offer_terms import OfferGroup
 from wizard.tender.schedule.form import Position
@@ -86,8 +85,9 @@ def _wording(text: str) -> _Wording:
 def _block_topics(block: BidBlock) -> frozenset[str]:
     if block.kind != OWN_ITEM:
         return frozenset({block.kind})
-    service = service_key_of(block.key)
-    return frozenset({service}) if service in _SERVICES and service else _wording(str(block.lines[0].text)).named
+    line = block.lines[0]
+    marked = frozenset(service for service in _SERVICES if line.includes(service))
+    return marked or _wording(str(line.text)).named
 
 
 def _candidates(block: BidBlock, positions: Sequence[Position]) -> list[Position]:

@@ -1,0 +1,154 @@
+"""A custom item promises what the seller has marked it as, and nothing because of its name."""
+
+import re
+from pathlib import Path
+
+import pytest
+
+from tests.support.days import DAY
+from tests.support.deals import Deal, deal_of
+from tests.support.documents.ordinary_deals import customer_offer, ordinary_deal
+from tests.support.documents.passages import customer_files
+from tests.support.flow.tiny_deals import changed, offer_of, sent, tiny_project, with_services
+from tests.support.property_runs import example_count
+from wizard.cli import main
+from wizard.documents.offer.document import offer_source
+from wizard.documents.offer.proposal import standard_introduction
+from wizard.documents.offer.scope import excluded_items
+from wizard.flow.offer.position_edits import add_position, add_service, change_terms, mark_services
+from wizard.model.sales.offer_facts import offer_facts
+from wizard.model.values.text import ENGLISH
+from wizard.persistence.projects import read_project, write_project
+from wizard.tender.items import bid_facts, is_absent
+
+RELEASE = Path(__file__).parents[1] / "data" / "releases" / "d8acc59a"
+NAMES = (
+    "Migration workshop",
+    "Umzug des Racks",
+    "Support for 10 hours (migration not included)",
+    "Deinstallation and disposal of the old servers",
+    "Travel expenses",
+    "Move 60 VMs to Proxmox",
+    "Schulung",
+    "Installation and commissioning",
+)
+PLAIN_NAME = "Xyzzy"
+WORK = "Installation, and the migration of your VMs"
+EXCEPT = ", except for the items listed"
+
+
+def with_item(name, project=None, **fields):
+    return add_position(project or tiny_project("server"), name, unit="day", quantity=1, unit_net=1200, **fields)
+
+
+def exclusions(offer):
+    return [str(text) for text in excluded_items(offer_source(offer, ENGLISH))]
+
+
+def promises(offer):
+    return re.findall(r"We will [^.]*\.", str(standard_introduction(offer)))
+
+
+def questions(offer):
+    return [remark.key for remark in offer.remarks if remark.kind == "unmarked-service"]
+
+
+@pytest.mark.parametrize("name", NAMES)
+def test_an_unmarked_item_promises_only_its_own_text(name):
+    offer = offer_of(with_item(name))
+    assert promises(offer) == []
+    assert {WORK + EXCEPT, "Training" + EXCEPT, "Changes to your network" + EXCEPT} <= set(exclusions(offer))
+    assert str(offer.work_scope.vm_summary).endswith(f"Migration is not included{EXCEPT}.")
+    assert offer.work_scope.count_vms("migrated") == 0
+    assert offer.work_scope.services[0].we_do.standard is None
+    assert (questions(offer), offer.sendable) == (["own-1"], True)
+
+
+def test_an_item_that_is_none_of_the_services_leaves_the_exclusions_as_they_were():
+    offer = offer_of(mark_services(with_item("Migration workshop"), "own-1", ()))
+    assert exclusions(offer) == exclusions(offer_of(tiny_project("server")))
+    assert (promises(offer), questions(offer)) == ([], [])
+
+
+def test_a_marked_item_is_the_service_whatever_its_name():
+    offer = offer_of(with_item("Move 60 VMs to Proxmox", services=["migration"]))
+    assert promises(offer) == ["We will migrate your virtual machines (VMs)."]
+    assert "Installation" in exclusions(offer)
+    assert "igration" not in " ".join(exclusions(offer))
+    assert (offer.work_scope.count_vms("migrated"), questions(offer)) == (6, [])
+
+
+def test_one_item_can_be_the_installation_and_the_migration():
+    offer = offer_of(with_item("Professional services", services=["migration", "installation"]))
+    (scope,) = offer.work_scope.services
+    assert promises(offer) == ["We will install the system and migrate your virtual machines (VMs)."]
+    assert str(scope.contents).split() == ["1", "node;", "6", "VMs"]
+    assert "We mount" in str(scope.we_do.standard)
+    assert "We migrate" in str(scope.we_do.standard)
+
+
+def test_a_standard_service_from_the_menu_stays_one_when_it_is_renamed():
+    project = add_service(tiny_project("server"), "training", ENGLISH, unit_net=900)
+    assert offer_facts(offer_of(changed(project, "own-1", text="Two days on site"))).services == {"training"}
+
+
+@pytest.mark.parametrize("kind", ["day", "lump"])
+def test_a_proposal_does_not_sell_a_marked_service_twice(kind):
+    project = add_position(tiny_project("server"), "Move the VMs", unit=kind, unit_net=900, services=["migration"])
+    assert [line.key for line in offer_of(with_services(project)).lines if line.includes("migration")] == ["own-1"]
+
+
+def test_another_custom_item_does_not_end_the_exclusion_of_the_rack():
+    offer = offer_of(with_item("Rack screws", group="other"))
+    assert exclusions(offer).count("The rack, power distribution and a UPS" + EXCEPT) == 1
+    assert (WORK in exclusions(offer), questions(offer)) == (True, [])
+
+
+def test_sending_changes_no_promise():
+    project = with_item("Migration workshop")
+    offer = offer_of(sent(project))
+    assert not offer.draft
+    assert (promises(offer), exclusions(offer)) == ([], exclusions(offer_of(project)))
+
+
+@pytest.mark.slow
+def test_a_revision_of_0_11_keeps_its_promise_and_the_next_one_asks():
+    project = read_project(RELEASE / "sent.rackwright")
+    offer = offer_of(project, "customer")
+    assert "migrate your virtual machines" in promises(offer)[0]
+    assert not any(EXCEPT in text or "igration" in text for text in exclusions(offer))
+    assert not any(is_absent(fact) for fact in bid_facts(offer) if fact.subject == "migration")
+    assert questions(offer_of(change_terms(project, discount_percent=7))) == ["own-1"]
+
+
+@pytest.mark.slow
+def test_only_a_marked_migration_gets_dates():
+    project = deal_of(12).project
+    assert customer_offer(Deal(with_item("Migration workshop", project))).schedule is None
+    assert customer_offer(Deal(with_item("Moving", project, services=["migration"]))).schedule is not None
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("services", "count"), [(None, 1), ((), 0)])
+def test_the_terminal_names_an_unmarked_service(tmp_path, capsys, services, count):
+    path = tmp_path / "deal.rackwright"
+    write_project(with_item("Travel expenses", services=services), path)
+    assert main(["quote", str(path), "--out", str(tmp_path), "--on", DAY.isoformat()]) == 0
+    assert capsys.readouterr().err.count("which service is “Travel expenses”?") == count
+
+
+def passages_with(deal, name, group):
+    """Return all that the customer reads, with a neutral name in place of the item's."""
+    project = change_terms(with_item(name, deal.project, group=group), number="AN-1")
+    files = customer_files(customer_offer(Deal(project, deal.sizer)), ENGLISH)
+    texts = (f"{passage.label}: {passage.text}" for passages in files.values() for passage in passages)
+    return [text.replace(name, PLAIN_NAME) for text in texts]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("seed", range(example_count(6)))
+def test_renaming_a_custom_item_changes_no_other_sentence_date_or_exclusion(seed):
+    deal = ordinary_deal(seed, "en")
+    group = ("services", "training", "other")[seed % 3]
+    name = "Rack installation migration training"
+    assert passages_with(deal, name, group) == passages_with(deal, PLAIN_NAME, group)
