@@ -144,7 +144,9 @@ def test_offer_lists_exclusions_and_customer_prerequisites() -> None:
     texts = document_texts(example_document("vmware-replacement"))
     assert any("migration of your VMs" in text for text in texts)
     project, assessment = assess_example(DEALS / "vmware-replacement.json")
-    custom_positions = [OwnPosition(id="work", text="Installation", quantity=Decimal(1), unit_net=Decimal("900.00"))]
+    custom_positions = [
+        OwnPosition(id="service.installation", text="Installation", quantity=Decimal(1), unit_net=Decimal("900.00"))
+    ]
     project = project.model_copy(
         update={"offer": project.offer.model_copy(update={"positions": tuple(custom_positions)})}
     )

@@ -10,7 +10,12 @@ from wizard.flow.installation.plan import build_handover_plan
 from wizard.flow.installation.schedule import estimate_schedule
 from wizard.flow.sizing import bundled_sizer
 
-MIGRATION = {"id": "move", "text": "Installation and migration", "unit_net": 4800}
+MIGRATION = {
+    "id": "move",
+    "text": "Installation and migration",
+    "unit_net": 4800,
+    "services": ["installation", "migration"],
+}
 
 
 def offer_with(name="small-company-ha", position=MIGRATION, **terms):
