@@ -66,7 +66,7 @@ def test_the_end_of_the_old_contract_is_compared_with_the_last_wave(weeks, note)
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("change", [{"kind": "optional"}, {"id": "course", "text": "Training"}])
+@pytest.mark.parametrize("change", [{"kind": "optional"}, {"services": ["training"]}])
 def test_no_schedule_unless_the_migration_is_in_the_total(change):
     assert offer_with(position=MIGRATION | change).schedule is None
 
