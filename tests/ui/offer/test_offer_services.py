@@ -8,11 +8,13 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QAbstractButton, QPushButton
 
 from tests.support.ui.at_offer import open_documents
-from tests.support.ui.offer_page import items_tab
+from tests.support.ui.offer_page import add_item, items_tab
 from tests.support.ui.offer_totals import edit_cell
 from tests.support.ui.person import Person
+from wizard.flow.configurator.keeping import pricer_of
 from wizard.flow.offer.position_edits import add_position
 from wizard.model.inputs.answers import with_answer
+from wizard.model.results.change_pricing import Change
 from wizard.model.values.text import Text
 from wizard.ui.offer.items.grid_model import COLUMN_NUMBERS
 
@@ -115,3 +117,39 @@ def test_advice_asks_once_what_a_custom_service_is_and_its_details_change_the_an
     assert marks(person) == [None, ("training",)]
     person.choose("offer.position.own-2.services", "Not specified")
     assert marks(person) == [None, None]
+
+
+def test_an_item_is_yearly_only_after_a_yearly_row_that_the_user_chose(person: Person) -> None:
+    tab = items_tab(person)
+    row = next(number for number, row in enumerate(tab.model.shown_rows()) if row.key.startswith("subscriptions/"))
+    tab.grid.go_to_price_of([tab.model.record(row).key])
+    assert tab.current_row().line.per == "year"
+    add_item(person, "lump-sum")
+    added = person.session.project.offer.positions[-1]
+    assert (added.group, added.per) == ("services", "once")
+    tab.grid.setCurrentIndex(tab.model.index(row, COLUMN_NUMBERS["text"]))
+    add_item(person, "lump-sum")
+    assert person.session.project.offer.positions[-1].per == "year"
+    tab.add_menu.propose_action.trigger()
+    person.wait()
+    add_item(person, "lump-sum")
+    assert person.session.project.offer.positions[-1].per == "once"
+
+
+def test_the_notice_of_a_new_design_keeps_the_rows_in_place_during_an_edit(person: Person) -> None:
+    tab = items_tab(person)
+    notice = tab.notices.redesign
+    session = person.session
+    notice.pricer.discard()
+    unchanged = Change.to(session.project, "redesign", Text("Size again"))
+    pricer = pricer_of(session.project, session.assessment, session.services.size, session.services.today())
+    notice.pricer.prices = pricer.price(unchanged)
+    notice.pricer.priced.emit(notice.pricer.prices)
+    assert notice.frame.isVisible()
+    # An edit discards the price, and the new assessment arrives before the next one.
+    notice.pricer.discard()
+    session.assessed.emit()
+    assert notice.frame.isVisible()
+    assert not notice.button.isEnabled()
+    notice.pricer.priced.emit(None)
+    assert not notice.frame.isVisible()
