@@ -115,6 +115,11 @@ def _copy(key: str, title: Text, effect: Text, answers: _Answers) -> BackupPurch
     return BackupPurchase(key, title, effect, answers, with_requested_backup, _keeps_cluster)
 
 
+def _added_copy(key: str, title: Text, effect: Text, answers: _Answers) -> BackupPurchase:
+    """Return a copy that an offer lists as an optional addition, which it can only do if no part is replaced."""
+    return replace(_copy(key, title, effect, answers), keeps_sent_hardware=True)
+
+
 def _removal(item: BackupItem, title: Text, answers: AnswerChanges) -> BackupPurchase:
     accepts = _is_complete if item == "backup" else _keeps_cluster
     return BackupPurchase(f"no-{item}", title, title, lambda *_: answers, with_requested_backup, accepts)
@@ -133,20 +138,22 @@ NO_BACKUP: Final = _removal("backup", Text("No backup"), {**WITHOUT_BACKUP, "bac
 OWN_PRODUCT: Final = replace(
     _removal("backup", Text("The customer keeps their backup product"), WITHOUT_BACKUP), key="backup-product"
 )
-PROVIDER_COPY: Final = _copy(
+PROVIDER_COPY: Final = _added_copy(
     "offsite-hosted", Text("Off-site copy at a provider"), _SURVIVES_FIRE, _provider_copy_answers
 )
-SECOND_SERVER: Final = _copy(
+SECOND_SERVER: Final = _added_copy(
     "offsite-server", Text("Off-site copy on a second server"), _SURVIVES_FIRE, _second_server_answers
 )
 NO_OFFSITE: Final = _removal("offsite", Text("No off-site copy"), {**_NO_OFFSITE_COPY, "backup.offsite": "none"})
-DISKS: Final = _copy(
+DISKS: Final = _added_copy(
     "offline-removable",
     Text("Offline copy on removable disks"),
     _SURVIVES_ATTACK,
     partial(_offline_answers, "removable"),
 )
-TAPE: Final = _copy("offline-tape", Text("Offline copy on tape"), _SURVIVES_ATTACK, partial(_offline_answers, "tape"))
+TAPE: Final = _added_copy(
+    "offline-tape", Text("Offline copy on tape"), _SURVIVES_ATTACK, partial(_offline_answers, "tape")
+)
 NO_OFFLINE: Final = _removal("offline", Text("No offline copy"), _NO_OFFLINE_COPY)
 
 BACKUP_ROW: Final = BackupRow("backup", (NEW_SERVER, OWN_MACHINE, ONLY_PROVIDER), NO_BACKUP)
