@@ -13,9 +13,12 @@ from tests.support.flow.tiny_deals import changed, offer_of, sent, tiny_project,
 from tests.support.property_runs import example_count
 from wizard.cli import main
 from wizard.documents.offer.document import offer_source
+from wizard.documents.offer.introduction_basis import introduction_basis
 from wizard.documents.offer.proposal import standard_introduction
 from wizard.documents.offer.scope import excluded_items
 from wizard.flow.offer.position_edits import add_position, add_service, change_terms, mark_services
+from wizard.flow.offer.service_scope import sold_services
+from wizard.model.inputs.answers import with_answer
 from wizard.model.sales.offer_facts import offer_facts
 from wizard.model.values.text import ENGLISH
 from wizard.persistence.projects import read_project, write_project
@@ -135,6 +138,71 @@ def test_the_terminal_names_an_unmarked_service(tmp_path, capsys, services, coun
     write_project(with_item("Travel expenses", services=services), path)
     assert main(["quote", str(path), "--out", str(tmp_path), "--on", DAY.isoformat()]) == 0
     assert capsys.readouterr().err.count("which service is “Travel expenses”?") == count
+
+
+def with_own_words(project, words="We migrate only the SQL VMs."):
+    (service,) = sold_services(offer_of(project))
+    return changed(project, "own-1", we_do=service.written_now(words))
+
+
+def test_own_words_for_the_migration_replace_our_count_and_promise():
+    standard = with_item("Moving", services=["migration", "training"])
+    project = with_own_words(standard)
+    offer = offer_of(project)
+    assert offer.work_scope.services[0].contents is None
+    assert offer.work_scope.count_vms("migrated") == 0
+    assert str(offer.work_scope.vm_summary).endswith("migration work only as described for that service.")
+    assert promises(offer) == ["We will train your administrators."]
+    assert "migration work as described under “Scope of work”" in str(standard_introduction(offer))
+    assert "Scope of work" not in str(standard_introduction(offer, has_scope=False))
+    assert introduction_basis(offer, "Welcome") == introduction_basis(offer_of(standard), "Welcome")
+    assert str(standard_introduction(offer_of(sent(project)))) == str(standard_introduction(offer))
+
+
+def test_own_words_for_the_installation_replace_our_count_and_promise():
+    offer = offer_of(with_own_words(with_item("Setup", services=["installation"]), "We only mount the server."))
+    assert (offer.work_scope.services[0].contents, promises(offer)) == (None, [])
+    assert "installation work as described" in str(standard_introduction(offer))
+
+
+@pytest.mark.slow
+def test_a_migration_in_own_words_gets_no_dates():
+    project = with_own_words(with_item("Moving", deal_of(12).project, services=["migration"]))
+    assert customer_offer(Deal(project)).schedule is None
+
+
+def test_an_item_that_is_none_of_the_services_is_listed_only_with_a_text():
+    project = add_position(tiny_project("server"), "Travel expenses", unit_net=300, services=())
+    assert offer_of(project).work_scope.services == ()
+    (scope,) = offer_of(with_own_words(project, "We travel by train.")).work_scope.services
+    assert str(scope.effort) == "Quantity 1"
+
+
+def revised_migration(vm_count):
+    project = sent(with_item("Move 6 VMs", services=["migration"]))
+    (group,) = project.workload.groups
+    return with_answer(project, "workload.groups", (group.model_copy(update={"count": vm_count}),))
+
+
+def growth_notes(project):
+    return [
+        " ".join(str(remark.text).split()) for remark in offer_of(project).remarks if remark.kind == "grown-service"
+    ]
+
+
+def test_a_service_that_has_grown_at_the_same_amount_gets_a_note():
+    (note,) = growth_notes(revised_migration(8))
+    assert "Then: 6 VMs. Now: 8 VMs." in note
+    assert growth_notes(changed(revised_migration(8), "own-1", unit_net=1500)) == []
+    assert growth_notes(revised_migration(5)) == []
+
+
+@pytest.mark.slow
+def test_the_terminal_names_a_grown_service(tmp_path, capsys):
+    path = tmp_path / "deal.rackwright"
+    write_project(revised_migration(8), path)
+    assert main(["quote", str(path), "--out", str(tmp_path), "--on", DAY.isoformat()]) == 0
+    assert "Then: 6 VMs. Now: 8 VMs." in " ".join(capsys.readouterr().err.split())
 
 
 def passages_with(deal, name, group):

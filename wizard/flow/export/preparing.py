@@ -91,7 +91,7 @@ def complete_offer(offer: Offer, full_project: Project, size: SizeFunction, need
     if has_comparison(full_project) and offer.mode != "tender" and not offer.self_assessment:
         comparison = compare_options(full_project, size, offer.date, offer)
         offer = replace(offer, comparison=comparison if len(comparison.columns) > 1 else None)
-    return with_changes_since_revision(offer, full_project)
+    return with_changes_since_revision(offer, full_project, has_remedies=needs.extras)
 
 
 def with_business_case(offer: Offer, project: Project, size: SizeFunction) -> Offer:

@@ -10,6 +10,7 @@ from wizard.documents.drawings.system.words import offline_media, offsite_place
 from wizard.documents.offer.failure_table import main_failure_outcomes
 from wizard.documents.offer.key_facts import FAILOVER_TIME, KeyFact, key_facts
 from wizard.documents.offer.parties import address_lines
+from wizard.documents.offer.site_names import at_any_cluster
 from wizard.documents.offer.tax import tax_rate_label
 from wizard.flow.export.printed_rows import Cell, PrintedRow, PrintedRows, typed
 from wizard.model.inputs.site_settings import with_site_settings_in_groups
@@ -59,7 +60,7 @@ def _fact_row(fact: KeyFact, offer: Offer, facts: DealFacts) -> PrintedRow:
     if fact.subject == "vms":
         return PrintedRow("fact", fact.label, cells | dict(_workload_cells(offer)))
     if fact.kind in ("plain", "qualified"):
-        return PrintedRow("fact", fact.label, cells | dict(_lifetime_cells(offer, facts)), if_missing=NOT_STATED)
+        return _capacity_row(fact, offer, facts)
     for number, sentence in enumerate(fact.details):
         if sentence.template in _LOSS_TEMPLATES:
             cells["loss"] = Cell(sentence)
@@ -70,6 +71,20 @@ def _fact_row(fact: KeyFact, offer: Offer, facts: DealFacts) -> PrintedRow:
         else:
             cells[sentence.template] = Cell(sentence, "main" if sentence.values else "context")
     return PrintedRow("fact", fact.label, cells, if_missing=Text("Does not apply"), are_sentences=True)
+
+
+def _capacity_row(fact: KeyFact, offer: Offer, facts: DealFacts) -> PrintedRow:
+    label = fact.label
+    size = fact.value
+    if _has_other_sites(facts):  # Only the size is that of the main site. The headroom holds for all sites.
+        label = Text("Capacity")
+        size = Text("{size} {where}", size=size, where=at_any_cluster([facts.main_site.cluster]))
+    cells = {"value": Cell(size, figure=str(fact.value))}
+    return PrintedRow("fact", label, cells | dict(_lifetime_cells(offer, facts)), if_missing=NOT_STATED)
+
+
+def _has_other_sites(facts: DealFacts) -> bool:
+    return len(facts.sites) > 1 or bool(facts.standby_servers)
 
 
 def _workload_cells(offer: Offer) -> Iterator[tuple[str, Cell]]:
@@ -84,8 +99,7 @@ def _workload_cells(offer: Offer) -> Iterator[tuple[str, Cell]]:
 
 def _lifetime_cells(offer: Offer, facts: DealFacts) -> Iterator[tuple[str, Cell]]:
     limits = facts.limits
-    # The row's label names the main site, but another one may set the limit.
-    has_other_sites = len(facts.sites) > 1 or bool(facts.standby_servers)
+    has_other_sites = _has_other_sites(facts)  # Any of them may set the limit.
     headroom = offer.spare_growth_percent
     if limits.servers is not None and (until := limits.servers.until) is not None:
         text = Text("sufficient until {day:month}")

@@ -14,6 +14,7 @@ from wizard.documents.offer.source import DocumentSource
 from wizard.flow.export.printed_facts import NOT_STATED
 from wizard.flow.export.printed_items import item_label
 from wizard.flow.export.printed_rows import NOT_INCLUDED, Cell, PrintedRow, PrintedRows, RowPair, paired_rows, typed
+from wizard.flow.scenarios.remedy_table import REMEDY_RULES
 from wizard.model.inputs.offer_terms import SCOPE_PARTS
 from wizard.model.labels.names import join_texts, join_with_and
 from wizard.model.results.deal_facts import Service
@@ -53,8 +54,23 @@ def service_content_pairs(old: Offer, new: Offer) -> list[RowPair]:
     """Return the machines, VMs or tests that each service includes in both revisions."""
     before = dict(_content_rows(old, _sold_keys(new)))
     after = dict(_content_rows(new, _sold_keys(old)))
+    # The seller's own words take the place of the counts, and have a row of their own if they change.
+    described = {line.key for line, service in _listed_services(new, _sold_keys(old)) if service.we_do.own is not None}
+    replaced = described - after.keys()
     # An earlier release did not state the contents of every service.
-    return [RowPair(row, after.get(key)) for key, row in before.items()]
+    return [RowPair(row, after.get(key)) for key, row in before.items() if key not in replaced]
+
+
+def dropped_addition_pairs(old: Offer, new: Offer) -> Iterator[RowPair]:
+    """Yield the optional additions that a draft no longer lists, although the design still lacks them."""
+    if old.mode != new.mode:  # Each type of offer lists other additions, and the type has a row of its own.
+        return
+    needed = {rule.key for rule in REMEDY_RULES if any(map(rule.is_for, new.sized.findings))}
+    missing = needed - {remedy.key for remedy in new.remedies}
+    # An addition with an item number is compared as an item.
+    if titles := [remedy.title for remedy in old.remedies if remedy.key in missing and not remedy.positions]:
+        label = Text("Optional additions")
+        yield RowPair(_scope_row(label, join_texts(titles, " · ")), _scope_row(label, Text("No longer listed")))
 
 
 def _sold_keys(offer: Offer) -> set[str]:

@@ -11,7 +11,7 @@ from wizard.documents.package_price import PACKAGE_TITLE
 from wizard.flow.export.printed_facts import fact_rows, term_rows
 from wizard.flow.export.printed_items import item_rows
 from wizard.flow.export.printed_rows import REPRICED, PrintedRows, RowPair, paired_rows
-from wizard.flow.export.printed_scope import scope_pairs, service_content_pairs
+from wizard.flow.export.printed_scope import dropped_addition_pairs, scope_pairs, service_content_pairs
 from wizard.flow.export.printed_sites import ONLY_SITE, PrintedSites
 from wizard.flow.export.revision_summary import summary_rows
 from wizard.flow.offers import make_offer
@@ -37,16 +37,17 @@ _GROUP_ORDER: Final = (
 _GROUP_RANKS: Final[dict[Hashable, int]] = {key: rank for rank, key in enumerate(_GROUP_ORDER)}
 
 
-def with_changes_since_revision(offer: Offer, project: Project) -> Offer:
+def with_changes_since_revision(offer: Offer, project: Project, *, has_remedies: bool = False) -> Offer:
     """Return a draft with its changes since the last revision of the vendor's ``project``.
 
     The amounts add up to the difference between the two totals. Both views get the same rows, which the customer may
-    read. With a package price only the total has an amount, and with another currency nothing has.
+    read. With a package price only the total has an amount, and with another currency nothing has. ``has_remedies``
+    says that the draft's optional additions have been calculated, so that they can be compared too.
     """
     if not offer.draft or not project.revisions:
         return offer
     sent = project.revisions[-1]
-    changes = _compare(_sent_offer(project, sent), replace(offer, project=project), sent)
+    changes = _compare(_sent_offer(project, sent), replace(offer, project=project), sent, has_remedies=has_remedies)
     if not changes.details and sent.has_expired(offer.date) and without_revisions(project) == sent.asked:
         until = Text("{day}", day=offer.valid_until)
         renewal = (ChangedRow("term", Text("Valid until"), Text("{day}", day=sent.valid_until), until, (until,)),)
@@ -84,7 +85,7 @@ def _has_package_price(project: Project, sent: Revision) -> bool:
     return bool(project.offer.package_price or sent.asked.offer.package_price)
 
 
-def _compare(old: Offer, new: Offer, sent: Revision) -> RevisionChanges:
+def _compare(old: Offer, new: Offer, sent: Revision, *, has_remedies: bool) -> RevisionChanges:
     is_package = _has_package_price(new.project, sent)
     hides_amounts = is_package or sent.currency != new.currency
     old_items = item_rows(old, PrintedSites(old.design))
@@ -95,6 +96,8 @@ def _compare(old: Offer, new: Offer, sent: Revision) -> RevisionChanges:
         new_items = _without_amounts(new_items, hides_discount=is_package)
     items = sorted(paired_rows(old_items, new_items), key=_rank)
     statements = [*_fact_pairs(old, new), *scope_pairs(old, new), *paired_rows(term_rows(old), term_rows(new))]
+    if has_remedies:
+        statements += dropped_addition_pairs(old, new)
     changed_statements = [pair for pair in statements if pair.differing_cells()]
     changed_items = [pair for pair in items if pair.differing_cells() or pair.is_repriced]
     amounts = list(summary_rows(items, changed_items))

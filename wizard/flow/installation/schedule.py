@@ -35,6 +35,8 @@ def estimate_schedule(offer: Offer, project: Project) -> Schedule | None:
     """
     if offer.mode == "tender" or offer.self_assessment or not sells_migration(offer):
         return None
+    if "migration" in offer.services_with_own_extent:  # The waves and their dates assume that we migrate all VMs.
+        return None
     try:
         plan = build_handover_plan(offer, project.handover, bundled_sizer(), project)
     except InputFault:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property
 from typing import Final
@@ -22,6 +22,7 @@ from wizard.model.results.site_facts import Guests
 from wizard.model.sales.offer import Offer, OfferLine, Remark
 from wizard.model.sales.offer_facts import offer_facts
 from wizard.model.sales.work_scope import SCOPE_PART_LABELS, ScopeText, ServiceScope
+from wizard.model.stored.sent_result import sent_result
 from wizard.model.values.text import Text
 from wizard.persistence import languages
 
@@ -65,6 +66,8 @@ _EQUIPMENT_LABELS: Final = {
     "ups": Text("{n:UPS|UPS units}"),
     "standby": Text("the failover to the standby site"),
 }
+_COUNTED_SERVICES: Final = ("installation", "migration")
+"""The services whose extent is a number of machines or VMs."""
 _EFFORTS: Final = {"day": Text("{n:day|days}"), "hour": Text("{n:hour|hours}"), "month": Text("{n:month|months}")}
 
 
@@ -101,7 +104,14 @@ class SoldService:
         """Whether the chapter has a row for it. Other items, such as freight, get one only with a text."""
         if self.keys or self.position.scope_texts:
             return True
-        return self.line.group in WORK_HEADINGS and not self.position.is_generated
+        is_unmarked = self.position.marked_services is None
+        return is_unmarked and self.line.group in WORK_HEADINGS and not self.position.is_generated
+
+    @property
+    def has_own_extent(self) -> bool:
+        """Whether the seller's own words describe an installation or a migration, which may then cover only a part."""
+        is_counted = any(key in _COUNTED_SERVICES for key in self.keys)
+        return is_counted and self._scope_text("we_do").own is not None
 
     @property
     def basis(self) -> dict[str, str]:
@@ -182,15 +192,17 @@ class SoldService:
         line = self.line
         we_do = self._scope_text("we_do")
         you_do = self._scope_text("you_do")
-        return ServiceScope(line.position, line.text, _describe_effort(line), self._contents(), we_do, you_do)
+        contents = None if self.has_own_extent else self.contents()
+        return ServiceScope(line.position, line.text, _describe_effort(line), contents, we_do, you_do)
 
     def _scope_text(self, part: ScopePart) -> ScopeText:
         own = None if self.describe_outdated(part) else getattr(self.position, part)
         return ScopeText(self.standard_text(part), own)
 
-    def _contents(self) -> Text | None:
+    def contents(self) -> Text | None:
+        """Return the machines, VMs or tests that the design has for this service."""
         if len(self.keys) > 1:
-            contents = [text for service in self._single_services if (text := service._contents())]
+            contents = [text for service in self._single_services if (text := service.contents())]
             return join_texts(contents, "; ") if contents else None
         if self.key == "acceptance":
             return _name_tests(self.facts)
@@ -248,6 +260,13 @@ def sold_services(offer: Offer) -> list[SoldService]:
     return services
 
 
+def services_with_own_extent(services: Sequence[SoldService]) -> tuple[str, ...]:
+    """Return the keys of the services of which only the seller's own words say how much they cover."""
+    described = {key for service in services if service.has_own_extent for key in service.keys}
+    complete = {key for service in services if not service.has_own_extent for key in service.keys}
+    return tuple(key for key in _COUNTED_SERVICES if key in described - complete)
+
+
 def _figures(key: str, offer: Offer) -> dict[str, int]:
     counts = Counter[str]()
     if key == "installation":
@@ -262,6 +281,8 @@ def _describe_effort(line: OfferLine) -> Text | None:
     if line.kind == "lump-sum" or line.unit == "lump":
         return None
     effort = Text("{n:number} {unit}", n=line.quantity, unit=SALES_UNIT_LABELS[line.unit])
+    if line.unit == "piece":
+        effort = Text("Quantity {n:number}", n=line.quantity)
     if line.unit in _EFFORTS:
         effort = _EFFORTS[line.unit].filled(n=line.quantity)
     return Text("{effort} per year", effort=effort) if line.per == "year" else effort
@@ -298,3 +319,35 @@ def check_service_texts(offer: Offer) -> Iterator[Remark]:
                     reason=reason,
                 )
                 yield Remark("blocker", text, service.line.key, kind="outdated-service-text")
+
+
+def check_grown_services(offer: Offer) -> Iterator[Remark]:
+    """Yield a note for each service that has more machines or VMs than in the last revision, for the same amount."""
+    if not offer.draft or not offer.project.revisions:
+        return
+    revision = offer.project.revisions[-1]
+    sent = sent_result(revision)
+    if sent is None:
+        return
+    sent_lines = {line.key: line for line in sent.lines if line.counted}
+    for service in sold_services(offer):
+        sent_line = sent_lines.get(service.line.key)
+        if sent_line is None or sent_line.net != service.line.net or _follows_estimate(service.position):
+            continue
+        now = replace(service, keys=tuple(key for key in service.keys if key in _COUNTED_SERVICES))
+        before = replace(now, offer=sent, line=sent_line)
+        if any(count > before.figures.get(name, 0) for name, count in now.figures.items()):
+            text = Text(
+                "{item}: the amount is the same as in revision {label}, but there is more to do. Then: {before}. "
+                "Now: {now}. Check the item’s price and description.",
+                item=service.line.text,
+                label=revision.label,
+                before=before.contents() or Text("None"),
+                now=now.contents(),
+            )
+            yield Remark("note", text, service.line.key, kind="grown-service")
+
+
+def _follows_estimate(position: OwnPosition) -> bool:
+    """Return whether an item's days are estimated for the present design, even if they round to the same number."""
+    return position.proposed is not None and position.quantity == position.proposed.quantity

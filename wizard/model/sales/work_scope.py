@@ -10,7 +10,7 @@ from wizard.model.inputs.seller_text import SellerText
 from wizard.model.values.text import Text
 
 VmFate = Literal["left-out", "disks-only", "migrated", "planned"]
-"""In the order of the table. A ``planned`` VM runs on the offered hardware, but the offer does not migrate it."""
+"""In the order of the table. A ``planned`` VM runs on the offered hardware, but its migration is not promised."""
 MAX_PRINTED_VM_ROWS: Final = 60
 SCOPE_PART_LABELS: Final[dict[ScopePart, Text]] = {"we_do": Text("What we do"), "you_do": Text("What you do")}
 
@@ -67,7 +67,7 @@ class ServiceScope:
     effort: Text | None
     """The quantity, such as the days; None for a lump sum."""
     contents: Text | None
-    """The machines or VMs that the days include."""
+    """The machines or VMs that the days include; None if the seller's own words decide that."""
     we_do: ScopeText
     you_do: ScopeText
 
@@ -81,6 +81,8 @@ class WorkScope:
     services: tuple[ServiceScope, ...]
     vm_summary: Text
     vm_sections: tuple[VmSection, ...]
+    services_with_own_extent: tuple[str, ...] = ()
+    """The installation or the migration, if only the seller's own words say how much it covers."""
 
     @property
     def vm_row_count(self) -> int:
