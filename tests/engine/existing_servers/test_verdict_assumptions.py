@@ -61,7 +61,7 @@ def test_the_headline_of_a_fleet_has_the_conditions_of_every_site():
     ],
 )
 def test_another_topology_is_a_rebuild(there, parts, name):
-    ports = [{"count": 4, "gbps": 25}]
+    ports = [{"count": 4, "gbps": 25}, {"count": 2, "gbps": 1}]
     result = existing_assessment([existing_server(ports=ports)], there=there, **parts)
     assert (result.verdict, str(result.answer), result.lasts_until) == ("extend", "No, not as they are", None)
     assert str(result.extension.title) == f"Convert to “{name}”"
