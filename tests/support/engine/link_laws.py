@@ -123,7 +123,11 @@ def a_restore_uses_the_cabled_speed(project, design):
 
 
 def cables_fit_the_customers_ports(project, design):
-    """The one exception is a switch of 100 Gbit/s above copper ports, for which the offer asks for transceivers."""
+    """The offer states both exceptions.
+
+    A switch of 100 Gbit/s above copper ports needs transceivers. Beside nodes with 1 Gbit/s, a backup server keeps its
+    copper card, which also runs at that speed.
+    """
     existing = project.existing
     parts = design.configuration.parts()
     branches = [cluster.design for cluster in design.clusters if cluster.role == "branch"]
@@ -141,7 +145,8 @@ def cables_fit_the_customers_ports(project, design):
         if far_end == "site" and run.gbps > (link_gbps or run.gbps):
             yield "a cable is faster than the room link"
         is_at_customer = far_end == "lan" or (far_end == "array" and has_own_storage)
-        is_bought = bool(run.part) and run.gbps == 10 and is_at_customer
+        is_backup_alone = run.network == "backup" and design.main.design.networks[0].gbps == 1
+        is_bought = bool(run.part) and run.gbps == 10 and is_at_customer and not is_backup_alone
         if is_bought and parts[run.part].connector != (existing.switch_connector or "SFP+"):
             yield f"{run.start.device}, {run.network}: {run.part} has the wrong connector"
 
