@@ -21,7 +21,7 @@ from wizard.flow.sizing import with_recommended_hardware
 from wizard.flow.today.choices import with_basis
 from wizard.flow.today.hardware_ways import reusable_clusters
 from wizard.flow.today.prices import today_prices
-from wizard.flow.today.switches import price_speeds, speed_change, speed_label
+from wizard.flow.today.switches import SwitchPorts, price_speeds
 from wizard.flow.today.upgrade_prices import price_upgrade_options
 from wizard.flow.today.way_prices import way_change
 from wizard.model.inputs.design_parts import BACKUP_PART
@@ -106,15 +106,9 @@ def today_choices(deal):
 def switch_choices(deal):
     *_, prices = price_speeds(deal.pricer)
     return [
-        Choice(
-            "today",
-            f"Switches: {speed_label(speed)}",
-            speed_change(speed).apply(deal.project),
-            change.total_net,
-            change,
-        )
-        for speed, change in prices.items()
-        if speed != deal.project.existing.switch_gbps
+        Choice("today", f"Switches: {ports.label}", ports.as_change().apply(deal.project), change.total_net, change)
+        for ports, change in prices.items()
+        if ports != SwitchPorts.of(deal.project)
     ]
 
 

@@ -41,14 +41,14 @@ def test_a_click_gives_its_price_and_leaves_nothing_outdated(person, qtbot):
         "Network cards and cables for faster switches cost more."
     )
     buttons = switches.segments.buttons
-    assert [key for key, button in buttons.items() if "cost more" in button.toolTip()] == ["10", "25"]
+    assert [key for key, button in buttons.items() if "cost more" in button.toolTip()] == ["10 SFP+", "10 RJ45", "25"]
     label = labels(switches)[2]
     before = session.offer_total()
-    buttons["10"].click()
+    buttons["10 SFP+"].click()
     assert sentence(switches) == ""
-    assert labels(switches) == ["Unknown · …", "1 Gbit/s · …", "10 Gbit/s", "25 Gbit/s · …"]
+    assert labels(switches) == ["Unknown · …", "1 Gbit/s · …", "10 Gbit/s SFP+", "10 Gbit/s RJ45 · …", "25 Gbit/s · …"]
     person.wait()
-    assert label == f"10 Gbit/s · +{session.offer_total() - before:,.0f}"
+    assert label == f"10 Gbit/s SFP+ · +{session.offer_total() - before:,.0f}"
     assert "free 10 Gbit/s ports" in sentence(switches)
     session.undo()
     assert buttons["unknown"].isChecked()
@@ -72,11 +72,23 @@ def test_a_warning_keeps_its_colour_before_a_second_sentence(person, qtbot, monk
     assert switches.sentence.property("level") == "warning"
 
 
-def test_another_speed_is_a_fifth_segment_and_prices_need_vms(person, qtbot):
+def test_another_speed_is_a_further_segment_and_prices_need_vms(person, qtbot):
     project = with_answers(person.session.project, {"workload.groups": (), "existing.switch_gbps": 2.5})
     switches = open_switches(person, qtbot, project)
-    assert labels(switches) == ["Unknown", "1 Gbit/s", "10 Gbit/s", "25 Gbit/s", "2.5 Gbit/s"]
+    assert labels(switches) == ["Unknown", "1 Gbit/s", "10 Gbit/s SFP+", "10 Gbit/s RJ45", "25 Gbit/s", "2.5 Gbit/s"]
     assert switches.segments.buttons["other"].isChecked()
     switches.segments.buttons["unknown"].click()
     assert person.session.project.existing.switch_gbps is None
-    assert len(labels(switches)) == 4
+    assert len(labels(switches)) == 5
+
+
+def test_a_stored_ten_gigabit_stays_open_until_a_connector_is_chosen(person, qtbot):
+    switches = open_switches(person, qtbot, deal_of(30, existing__switch_gbps=10).project)
+    buttons = switches.segments.buttons
+    assert (buttons["other"].isChecked(), labels(switches)[-1]) == (True, "10 Gbit/s")
+    assert "SFP+ is assumed" in sentence(switches)
+    buttons["10 RJ45"].click()
+    assert person.session.project.existing.switch_connector == "RJ45"
+    assert not buttons["other"].isVisible()
+    buttons["25"].click()
+    assert person.session.project.existing.switch_connector is None

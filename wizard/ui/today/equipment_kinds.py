@@ -5,18 +5,18 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import dataclass
 from functools import partial
-from typing import Final
+from typing import Final, get_args
 
 from wizard.flow.today.equipment import SERVERS_PATH, STORAGE_PATH, equipment_row, with_equipment_row
 from wizard.model.imported.measured import STATISTIC_LABELS
-from wizard.model.inputs.project import Project
+from wizard.model.inputs.project import Project, TenGigabitConnector
 from wizard.model.labels.names import STORAGE_LABELS
 from wizard.model.values.text import Text
 from wizard.ui.inventory.guest_columns import yes_no_options
 from wizard.ui.inventory.place_columns import CLUSTER_COLUMN, SITE_COLUMN
 from wizard.ui.models.columns import CellOption, EditableColumn
 from wizard.ui.text.equipment import DrivesCodec, PortsCodec
-from wizard.ui.text.i18n import localise
+from wizard.ui.text.i18n import localise, tr
 from wizard.ui.text.parsers import GUEST_SIZE_CODEC, DateCodec, NumberCodec, SizeCodec, TextCodec
 from wizard.ui.today.plan_table import purchase_years
 from wizard.ui.widgets.fields.form import YES_NO_UNKNOWN
@@ -26,6 +26,7 @@ _INTEGER: Final = NumberCodec(whole=True)
 _OPTIONAL_TEXT: Final = TextCodec(optional=True)
 _CAPACITY: Final = SizeCodec(default_unit="TB")
 _PROTOCOLS: Final = ("nfs", "cifs", "iscsi", "fc", "sas", "ceph", "plugin", "sas-enclosure")
+_OWN_FABRICS: Final = ("fc", "sas", "sas-enclosure")
 
 
 @dataclass(frozen=True)
@@ -67,6 +68,15 @@ def _protocol_options(project: Project) -> list[CellOption]:
 
 def _yes_no_unknown_options(project: Project) -> list[CellOption]:
     return [(value, localise(text)) for value, text in YES_NO_UNKNOWN]
+
+
+def _connector_options(project: Project) -> list[CellOption]:
+    connectors: list[CellOption] = [(connector, connector) for connector in get_args(TenGigabitConnector)]
+    return [(None, tr("As the switches")), *connectors]
+
+
+def _has_ethernet_storage(project: Project) -> bool:
+    return any(system.kind not in _OWN_FABRICS for system in project.existing.storage)
 
 
 def _has_several_sites(project: Project) -> bool:
@@ -137,6 +147,13 @@ STORAGE_KIND: Final = EquipmentKind(
     required=("kind", "usable"),
     details=(
         CLUSTER_COLUMN,
+        EditableColumn(
+            "connector",
+            Text("Connector at 10 Gbit/s"),
+            TextCodec(),
+            options=_connector_options,
+            is_visible=_has_ethernet_storage,
+        ),
         EditableColumn("other_data", Text("Space used by other data"), _CAPACITY),
         EditableColumn("snapshots", Text("Supports snapshots"), TextCodec(), options=_yes_no_unknown_options),
         EditableColumn("live_migration", Text("Supports live migration"), TextCodec(), options=_yes_no_unknown_options),

@@ -6,6 +6,7 @@ from typing import Final
 
 from wizard.flow.today.hardware_ways import reusable_clusters
 from wizard.flow.today.overview import has_imported_hosts
+from wizard.flow.today.switches import CONNECTOR_PATH
 from wizard.model.values.text import Text
 from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import tr
@@ -54,6 +55,7 @@ class RareEquipment(MoreSection):
         self._keep.setVisible(asks_to_keep)
         self._keep.refresh()
         self.unnamed_paths = () if _SPEED_PATH in self._session.drafts else (_SPEED_PATH,)
+        self.unnamed_paths += (CONNECTOR_PATH,)
         if has_imported_hosts(project):
             self.unnamed_paths += _IMPORTED_PATHS
             self.topics = tr("Details of servers and storage, witness, other switch speeds")

@@ -13,13 +13,11 @@ from wizard.flow.results.outcome import offered_solution
 from wizard.flow.today.prices import TodayPrices
 from wizard.flow.today.switches import (
     SPEED_PATH,
-    USUAL_SPEEDS,
+    USUAL_PORTS,
+    SwitchPorts,
     SwitchPrices,
-    SwitchSpeed,
     describe_priced_speed,
     describe_selected_speed,
-    speed_change,
-    speed_label,
 )
 from wizard.model.values.text import Text
 from wizard.ui.runtime.exception_guard import guard_exceptions
@@ -32,10 +30,11 @@ from wizard.ui.widgets.priced_choices import format_difference, format_side_chan
 
 _TITLE: Final = Text("Existing switches")
 _HELP: Final = Text(
-    "The port speed of the customer’s switches. If it is unknown, the offer lists the ports that are needed. If there "
-    "are no switches, add new ones on the Design step."
+    "The ports of the customer’s switches. At 10 Gbit/s, SFP+ takes DAC cables or fibre, and RJ45 (10GBASE-T) takes "
+    "copper cables. If the ports are unknown, the offer lists those that are needed. If there are no switches, add new "
+    "ones on the Design step."
 )
-_SPEEDS: Final = {str(speed or "unknown"): speed for speed in USUAL_SPEEDS}
+_PORTS: Final = {f"{ports.gbps or 'unknown'} {ports.connector or ''}".strip(): ports for ports in USUAL_PORTS}
 _OTHER: Final = "other"
 _MIN_WIDTH_FOR_ONE_ROW: Final = 1000
 _SEGMENTS_STRETCH: Final = 5
@@ -52,7 +51,7 @@ class ExistingSwitches(QFrame):
         self._prices: SwitchPrices = {}
         self._is_wide = False
         self._is_one_row: bool | None = None
-        labels = {key: speed_label(speed) for key, speed in _SPEEDS.items()}
+        labels = {key: ports.label for key, ports in _PORTS.items()}
         self.segments = WrappingSegments("switches", _TITLE, {**labels, _OTHER: _TITLE})
         self.segments.chosen.connect(self._choose)
         self.sentence = create_label("", "caption", wrap=True)
@@ -85,29 +84,29 @@ class ExistingSwitches(QFrame):
 
     def refresh(self) -> None:
         """Show the project's speed, and what is known about its design."""
-        selected = self._session.project.existing.switch_gbps
-        selected_key = next((key for key, speed in _SPEEDS.items() if speed == selected), _OTHER)
-        speeds: dict[str, SwitchSpeed] = {**_SPEEDS, _OTHER: selected}
+        selected = SwitchPorts.of(self._session.project)
+        selected_key = next((key for key, ports in _PORTS.items() if ports == selected), _OTHER)
+        choices: dict[str, SwitchPorts] = {**_PORTS, _OTHER: selected}
         self.segments.buttons[_OTHER].setVisible(selected_key == _OTHER)
         self.segments.show_choice(selected_key)
-        self.segments.show_labels({key: self._format_label(speed) for key, speed in speeds.items()})
-        for key, speed in speeds.items():
-            self.segments.buttons[key].setToolTip(self._format_tooltip(speed))
+        self.segments.show_labels({key: self._format_label(ports) for key, ports in choices.items()})
+        for key, ports in choices.items():
+            self.segments.buttons[key].setToolTip(self._format_tooltip(ports))
         self._show_sentence()
 
-    def _format_label(self, speed: SwitchSpeed) -> str:
+    def _format_label(self, ports: SwitchPorts) -> str:
         project = self._session.project
-        label = localise(speed_label(speed))
+        label = localise(ports.label)
         has_prices = bool(project.workload.groups) and self._session.assessment is not None
-        if speed == project.existing.switch_gbps or not has_prices:
+        if ports == SwitchPorts.of(project) or not has_prices:
             return label
-        return f"{label} · {format_difference(self._prices.get(speed))}"
+        return f"{label} · {format_difference(self._prices.get(ports))}"
 
-    def _format_tooltip(self, speed: SwitchSpeed) -> str:
-        if speed not in self._prices:
+    def _format_tooltip(self, ports: SwitchPorts) -> str:
+        if ports not in self._prices:
             return ""
-        lines = [localise(text) for text in describe_priced_speed(speed, self._prices)]
-        lines += format_side_changes([replace(self._prices[speed], title=speed_label(speed))])
+        lines = [localise(text) for text in describe_priced_speed(ports, self._prices)]
+        lines += format_side_changes([replace(self._prices[ports], title=ports.label)])
         return escape_tooltip("\n".join(lines)) if lines else ""
 
     def _show_sentence(self) -> None:
@@ -115,7 +114,7 @@ class ExistingSwitches(QFrame):
         design = offered_solution(session.assessment)
         sentences = []
         if design is not None and session.assessed_project is session.project:
-            sentences = list(describe_selected_speed(session.project.existing.switch_gbps, design, self._prices))
+            sentences = list(describe_selected_speed(SwitchPorts.of(session.project), design, self._prices))
         # An empty sentence keeps its line, so that the cards below do not jump after each edit.
         self.sentence.setText(" ".join(localise(sentence.text) for sentence in sentences))
         is_warning = any(sentence.is_warning for sentence in sentences)
@@ -128,8 +127,8 @@ class ExistingSwitches(QFrame):
         session = self._session
         self.segments.buttons[key].setFocus()  # A screen reader toggles it while the focus is still in a field.
         session.drafts.drop(SPEED_PATH)
-        if key != _OTHER and _SPEEDS[key] != session.project.existing.switch_gbps:
-            change = speed_change(_SPEEDS[key])
+        if key != _OTHER and _PORTS[key] != SwitchPorts.of(session.project):
+            change = _PORTS[key].as_change()
             session.end_edit()
             session.apply_change(change.apply(session.project), change.title)
         self.refresh()
