@@ -36,9 +36,8 @@ _HELP: Final = Text(
 )
 _PORTS: Final = {f"{ports.gbps or 'unknown'} {ports.connector or ''}".strip(): ports for ports in USUAL_PORTS}
 _OTHER: Final = "other"
-_MIN_WIDTH_FOR_ONE_ROW: Final = 1000
-_SEGMENTS_STRETCH: Final = 5
-_SENTENCE_STRETCH: Final = 3
+_MIN_WIDTH_FOR_ONE_ROW: Final = 900
+"""From this width, the priced segments fit beside the heading."""
 
 
 class ExistingSwitches(QFrame):
@@ -49,7 +48,6 @@ class ExistingSwitches(QFrame):
         self._session = session
         self.setAccessibleName(localise(_TITLE))
         self._prices: SwitchPrices = {}
-        self._is_wide = False
         self._is_one_row: bool | None = None
         labels = {key: ports.label for key, ports in _PORTS.items()}
         self.segments = WrappingSegments("switches", _TITLE, {**labels, _OTHER: _TITLE})
@@ -60,22 +58,17 @@ class ExistingSwitches(QFrame):
         heading.setSpacing(6)
         heading.addWidget(create_label(localise(_TITLE), "heading"))
         heading.addWidget(self.help)
+        heading.addStretch()
         self._grid = QGridLayout(self)
         self._grid.setContentsMargins(0, 0, 0, 0)
         self._grid.setHorizontalSpacing(12)
         self._grid.setVerticalSpacing(4)
         self._grid.addLayout(heading, 0, 0)
-        self._grid.addWidget(self.segments, 0, 1, Qt.AlignmentFlag.AlignVCenter)
-        self._grid.setColumnStretch(1, _SEGMENTS_STRETCH)
-        self._place_sentence()
+        self._grid.setColumnStretch(1, 1)
+        self._place_segments()
         session.project_changed.connect(self._discard_prices)
         session.assessed.connect(self.refresh)
         self.refresh()
-
-    def set_wide(self, *, is_wide: bool) -> None:
-        """Say whether the sentence may stand beside the segments, where there is room for it."""
-        self._is_wide = is_wide
-        self._place_sentence()
 
     def show_prices(self, prices: TodayPrices) -> None:
         """Show the prices that are known for the session's project."""
@@ -133,20 +126,22 @@ class ExistingSwitches(QFrame):
             session.apply_change(change.apply(session.project), change.title)
         self.refresh()
 
-    def _place_sentence(self) -> None:
-        is_one_row = self._is_wide and self.width() >= _MIN_WIDTH_FOR_ONE_ROW
+    def _place_segments(self) -> None:
+        is_one_row = self.width() >= _MIN_WIDTH_FOR_ONE_ROW
         if is_one_row == self._is_one_row:
             return
         self._is_one_row = is_one_row
+        self._grid.removeWidget(self.segments)
         self._grid.removeWidget(self.sentence)
         if is_one_row:
-            self._grid.addWidget(self.sentence, 0, 2)
-        else:
+            self._grid.addWidget(self.segments, 0, 1, Qt.AlignmentFlag.AlignVCenter)
             self._grid.addWidget(self.sentence, 1, 1)
-        self._grid.setColumnStretch(2, _SENTENCE_STRETCH if is_one_row else 0)
+        else:
+            self._grid.addWidget(self.segments, 1, 0, 1, 2)
+            self._grid.addWidget(self.sentence, 2, 0, 1, 2)
 
     @guard_exceptions
     def resizeEvent(self, event: QResizeEvent) -> None:
-        """Move the sentence below the segments if the row becomes too narrow."""
+        """Move the segments below the heading if the row becomes too narrow."""
         super().resizeEvent(event)
-        self._place_sentence()
+        self._place_segments()
