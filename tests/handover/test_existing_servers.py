@@ -5,6 +5,7 @@ from dataclasses import replace
 
 import pytest
 
+from tests.support.deals import deal_of
 from tests.support.engine.chosen_designs import BLOCKED
 from tests.support.handover.designs import size_and_offer
 from tests.support.handover.extensions import CASES, DELIVERED, RUNNING, WITHOUT_WORK, files_of, plan_of, project_of
@@ -152,3 +153,17 @@ def test_the_runbook_names_and_removes_a_server_that_cannot_run_any_vm():
     assert "retires 1 server of this cluster (1 × small, 4 cores, 8 GiB)" in files_of("ceph-useless-node")["runbook.md"]
     assert "pvecm delnode" in commands("ceph-useless-node")
     assert "pvecm delnode" not in commands("ceph-drives")
+
+
+def test_the_runbook_counts_a_shared_link_as_no_second_cable():
+    drives = [{"count": 4, "size": "3.84 TB", "kind": "flash"}]
+    ports = [{"count": 2, "gbps": 25}, {"count": 2, "gbps": 1}]
+    server = {"count": 3, "cores": 32, "memory": "512 GiB", "drives": drives, "ports": ports, "free_pcie_slots": 0}
+    existing = {"servers": [server], "keep_nodes": True, "hypervisor": "vmware", "switch_gbps": 10}
+    deal = deal_of(20, existing=existing, preferences__topology="hci-ceph")
+    runbook = handover_text_files(build_handover_plan(deal.offer, {}, bundled_sizer()), ENGLISH)["runbook.md"].replace(
+        "\xa0", " "
+    )
+    assert "“Ceph” uses 6 existing cables at 10 Gbit/s" in runbook
+    assert "no port for “VM network”, run it as a tagged VLAN on the ports of “Ceph”" in runbook
+    assert "“VM network” uses" not in runbook

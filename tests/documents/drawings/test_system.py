@@ -1,5 +1,6 @@
 """The picture of a design agrees with its configuration, its cabling plan and its failure drill."""
 
+import re
 from dataclasses import replace
 from itertools import pairwise
 
@@ -183,3 +184,25 @@ def test_each_switch_has_its_own_name_in_picture_drill_and_cabling():
     in_drill = build_drill(project, design).devices
     for key, name in drawn.items():
         assert name == in_cabling[key] == str(in_drill[key].title).partition(" (")[0]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("nodes", [4, 9, 14, 30])
+def test_no_number_stands_without_a_unit_or_a_label(nodes):
+    deal = deal_of(20 * nodes, preferences__topology="hci-ceph", preferences__nodes_per_site=nodes)
+    for detail in ("page", "overview"):
+        view = View(detail, normal_operation(deal.project, deal.design))
+        labels = labels_of(picture_of(deal.design, view).scene)
+        assert [text for text in labels if re.fullmatch(r"[\d+×, ]+", text)] == []
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("bandwidth", "label"), [(10, "10 Gbit/s"), (20, "10 Gbit/s"), (40, "25 Gbit/s")])
+def test_the_link_between_rooms_has_the_speed_of_its_ports(bandwidth, label):
+    sites = [{"name": "A"}, {"name": "B"}, {"name": "C", "role": "witness"}]
+    link = {"between": ["A", "B"], "gbps": bandwidth, "rtt_ms": 1}
+    design = deal_of(
+        40, sites=sites, site_links=[link], availability__survive_site_loss=True, availability__rpo_minutes=0
+    ).design
+    labels = labels_of(picture_of(design).scene)
+    assert labels[labels.index("2 paths") + 1] == label

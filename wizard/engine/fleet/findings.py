@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 
 from wizard.engine.calculation.ledger import Ledger
-from wizard.engine.network.port_findings import LAN_PORT_KEYS
+from wizard.engine.network.port_findings import ASSUMED_CONNECTOR_KEY, LAN_PORT_KEYS
 from wizard.engine.requirements.cluster_requests import ClusterRequest
 from wizard.engine.requirements.context import Context
 from wizard.model.inputs.standard import Deviation
@@ -169,6 +169,8 @@ def merge_site_findings(sites: tuple[SiteDesign, ...], configuration: Configurat
         for finding in site.design.findings:
             if site.count == 1 and finding.key in LAN_PORT_KEYS:
                 continue  # The fleet adds up the ports of all clusters and backup servers at this site.
+            if finding.key == ASSUMED_CONNECTOR_KEY:
+                continue  # The fleet states it once for all sites.
             # A shared QDevice host is reported once for the fleet, not at every site.
             if configuration.quorum_host is None or finding.rule != "cluster.qdevice_port":
                 sites_by_finding.setdefault(finding, []).append(site)

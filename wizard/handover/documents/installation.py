@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterator
 
 from wizard.documents.formatting import Formatter
@@ -23,7 +24,10 @@ from wizard.handover.documents.steps import (
 )
 from wizard.handover.documents.ups import ups_installation_steps
 from wizard.model.delivery.handover import HandoverPlan, Installation, Machine, SubnetInterface
+from wizard.model.labels.names import NETWORK_LABELS
 from wizard.model.parts.topology import Topology
+from wizard.model.results.design import Design
+from wizard.model.results.findings import SPEED_GROUPS_KEY
 from wizard.model.values.judgement import Level
 from wizard.model.values.text import Text
 
@@ -182,6 +186,9 @@ def _switch_instructions(plan: HandoverPlan) -> Iterator[Text]:
             "LACP rate. Do not enable the groups until the step “Set up the network”: until then, each machine uses a "
             "single port."
         )
+    for cluster in plan.installations:
+        yield from _describe_present_links(cluster.design)
+        yield from (finding.text for finding in cluster.design.findings if finding.key == SPEED_GROUPS_KEY)
     if any(machine.rack for machine in plan.machines):
         yield Text("Mount the two switches of each pair in different racks.")
     for cluster in plan.installations:
@@ -193,6 +200,23 @@ def _switch_instructions(plan: HandoverPlan) -> Iterator[Text]:
             name=tie_breaker.name,
             vlan=tie_breaker.leg("ceph").subnet.vlan,
         )
+
+
+def _describe_present_links(design: Design) -> Iterator[Text]:
+    """Yield the links on the present cables of reused servers, which the list of cables does not contain."""
+    runs = [run for run in design.assumed_cabling if run.start.device.startswith("node-")]
+    for network in design.networks:
+        label = NETWORK_LABELS[network.name]
+        own = [run for run in runs if run.network == network.name]
+        for host in dict.fromkeys(run.shares for run in own if run.shares):
+            text = Text("Where a server has no port for “{network}”, run it as a tagged VLAN on the ports of “{host}”.")
+            yield text.filled(network=label, host=NETWORK_LABELS[host])
+        is_fabric = network.name == "storage" and design.storage.layout in ("fc", "sas")  # Its speed is only assumed.
+        speeds = [run.gbps for run in own if not run.shares]
+        if speeds and network.speed_known and not is_fabric:
+            text = Text("“{network}” uses {n:existing cable|existing cables} at {gbps} Gbit/s, not listed here.")
+            for gbps, count in Counter(speeds).items():
+                yield text.filled(network=label, n=count, gbps=gbps)
 
 
 def installation_steps(plan: HandoverPlan) -> Iterator[RunbookStep]:

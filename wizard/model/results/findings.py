@@ -14,6 +14,8 @@ from wizard.model.values.text import Text
 CONVERSION_WORK_KEY = "existing.storage/conversion-work"
 LOOKED_UP_RULE = "meeting.looked_up"
 """The rule of the finding that an existing server's free slots and other details are guessed from its model."""
+SPEED_GROUPS_KEY = "network.uplinks_per_switch/speed-groups"
+"""The key of the advice on switches that set the speed for several ports at once."""
 SITE_LINKS_RULE = "cluster.room_routes"
 NO_REBUILD_RULES = ("ceph.capacity.spare_hosts", "cluster.stretch_heal_nodes_per_site")
 """The rules of the findings that Ceph has no node on which to rebuild the copies of a failed one."""

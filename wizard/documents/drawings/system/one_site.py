@@ -117,8 +117,9 @@ def _draw_switched(
         for _, box in others:
             canvas.line((box.centre, pill.bottom), (box.centre, box.y))
     shapes.connect(canvas, [(side.keys, box) for side, box in zip(sides, boxes, strict=True)], machines)
-    speed = Text("{gbps} Gbit/s", gbps=cluster.gbps("production"))
-    if not canvas.is_plain:
+    gbps = cluster.gbps("production")
+    if gbps and not canvas.is_plain:
+        speed = Text("{gbps} Gbit/s", gbps=gbps)
         canvas.text((boxes[0].x - 10, row.middle + 4), [speed], Style("accent"), 80, "end")
 
 

@@ -20,7 +20,7 @@ def count_free_ports(
     """Return the ports for the cables that end at a device and for ``bmc`` management ports, the fastest first."""
     counts = Counter[tuple[int, str]]()
     for run in runs:
-        if device in (run.start.device, run.end.device):
+        if device in (run.start.device, run.end.device) and not run.shares:  # A shared link is no second cable.
             cable = parts.get(run.part)
             counts[run.gbps, cable.connector if isinstance(cable, Cable) else ""] += 1
     if bmc:
