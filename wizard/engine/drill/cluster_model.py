@@ -231,9 +231,15 @@ class ClusterModel:
 
     @cached_property
     def assumed_cables(self) -> list[CableLink]:
-        """The assumed cables, which never fail. One that names no side of a redundant pair reaches both."""
+        """The assumed cables, which never fail. One that names no side of a redundant pair reaches both.
+
+        A link that shares a known cable fails with that cable.
+        """
         links = []
         for run in self.design.assumed_cabling:
+            if host := self._shared_cable(run):
+                links.append(self._cable_link(replace(host, network=run.network)))
+                continue
             if run.end.path:
                 links.append(self._cable_link(run))
                 continue
@@ -241,6 +247,16 @@ class ClusterModel:
                 run_to_side = replace(run, end=replace(run.end, path=side))
                 links.append(self._cable_link(run_to_side))
         return list(dict.fromkeys(links))
+
+    def _shared_cable(self, link: CableRun) -> CableRun | None:
+        """Return the known cable of another network that carries a link, if there is one."""
+        if not link.shares:
+            return None
+        route = (link.shares, link.start.device, link.end.device, link.end.path)
+        for run in self.design.cabling:
+            if (run.network, run.start.device, run.end.device, run.end.path) == route:
+                return run
+        return None
 
     def _cable_link(self, run: CableRun) -> CableLink:
         start = self._endpoint_key(run.start, run)
