@@ -44,12 +44,12 @@ def reused(ports, **answers):
 
 def test_servers_with_unknown_ports_are_told_what_they_need():
     text = provided(reused({}, existing__topology="hci-ceph"))
-    assert "in each server: VM network 2 × 10 Gbit/s; Corosync 1 × 1 Gbit/s; Ceph 2 × 10 Gbit/s." in text
+    assert "in each server: VM network 2 × 10 Gbit/s; Cluster heartbeat 1 × 1 Gbit/s; Ceph 2 × 10 Gbit/s." in text
 
 
 def test_a_shared_link_needs_no_port_of_its_own():
     text = provided(reused({10: 2, 1: 4}, existing__topology="hci-ceph"))
-    assert "in each server: Corosync 1 × 1 Gbit/s; Ceph 2 × 10 Gbit/s." in text
+    assert "in each server: Cluster heartbeat 1 × 1 Gbit/s; Ceph 2 × 10 Gbit/s." in text
     assert "on your switches: 6 × 10 Gbit/s, 3 × 1 Gbit/s." in text
 
 

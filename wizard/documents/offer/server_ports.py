@@ -16,6 +16,8 @@ from wizard.model.results.ports import ports_by_group
 from wizard.model.values.text import Text
 
 _MAX_NAME_LENGTH = 40
+_NETWORK_NAMES = {**NETWORK_LABELS, "corosync": Text("Cluster heartbeat")}
+"""The pages that a buyer reads before signing avoid the names of software components."""
 _OCCUPIED_PORTS = {
     "lan": Text("With your own cables, the servers occupy these ports on your switches: {ports}."),
     "array": Text("With your own cables, the servers occupy these ports on your storage or its switches: {ports}."),
@@ -61,7 +63,7 @@ def _own_ports_by_network(design: Design, device: str) -> Iterator[Text]:
     runs = [run for run in (*design.cabling, *design.assumed_cabling) if own_port in (run.start, run.end)]
     for network in design.networks:
         if ports := _count_ports(design, [run for run in runs if run.network == network.name], device):
-            yield Text("{network} {ports}", network=NETWORK_LABELS[network.name], ports=describe_free_ports(ports))
+            yield Text("{network} {ports}", network=_NETWORK_NAMES[network.name], ports=describe_free_ports(ports))
 
 
 def _describe_occupied_ports(design: Design) -> Iterator[Text]:
