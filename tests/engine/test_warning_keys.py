@@ -28,6 +28,7 @@ WORDINGS = {
     "network.uplinks_per_switch/copper-module": 2,  # copper modules, or QSA adapters
     "network.uplinks_per_switch/copper-module-{target}": 2,  # likewise
     "network.production_links/one-card": 2,  # with and without Corosync on that card
+    "network.uplinks_per_switch/other-connector": 2,  # of the switches, or of the storage
     "network.uplinks_per_switch/slower-network": 2,  # with and without the copper modules for 1 Gbit/s switches
 }
 """The number of sentences of the warnings that have several. A different warning needs another key instead."""

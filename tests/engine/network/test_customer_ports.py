@@ -80,6 +80,13 @@ def test_priced_or_fixed_nodes_keep_their_cards_and_get_a_warning(hold):
     assert (deal.servers, OTHER_CONNECTOR_KEY in warning_keys(deal.design)) == (servers, True)
 
 
+def test_priced_hardware_gets_a_warning_for_the_connector_of_the_storage():
+    deal = deal_of(40, existing__switch_gbps=1, existing__storage=ISCSI).type_server_price(9000)
+    assert OTHER_CONNECTOR_KEY not in warning_keys(deal.design)
+    deal.answer({"existing.storage.0.connector": "RJ45"})
+    assert OTHER_CONNECTOR_KEY in warning_keys(deal.design)
+
+
 def test_size_again_gives_priced_nodes_the_right_cards():
     deal = deal_of(12, existing__switch_gbps=10).type_server_price(9000).answer({"existing.switch_connector": "RJ45"})
     deal.apply(deal.redesign().project)
