@@ -64,4 +64,4 @@ def test_each_job_of_a_replication_takes_its_time():
 
 def test_uplinks_per_switch_follow_the_rule():
     bought = Counter({line.part: line.quantity for line in design_with_rules(CEPH, network__uplinks_per_switch=2).bill})
-    assert bought["cable-dac-25g-3m"] == 4 * 4 + 2 + 2 * 2
+    assert bought["cable-cat6a-10g-3m"] == 4 + 1 + 2 * 2

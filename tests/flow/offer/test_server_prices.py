@@ -123,7 +123,7 @@ def model_of(deal):
 
 @pytest.mark.parametrize(("before", "after"), [(28, 34), (45, 10)])
 def test_a_priced_server_keeps_its_model_and_a_cheaper_one_is_offered(before, after):
-    deal = deal_of(before).type_server_price(30_000)
+    deal = deal_of(before, rules={"kept.surcharge": 1}).type_server_price(30_000)
     priced = model_of(deal)
     deal.answer({"workload.groups.0.count": after})
     assert model_of(deal) == priced != model_of(deal_of(after))

@@ -169,6 +169,7 @@ def test_unknown_drives_are_named_on_page_one_under_today_and_in_the_review(driv
 @pytest.mark.parametrize(("count", "corosync"), [(4, 0), (6, 1)])
 def test_no_more_existing_ports_are_listed_than_a_server_has(count, corosync):
     project = estate(ports=(ServerPorts(count=count, gbps=10),))
+    project = with_answers(project, {"existing.servers.0.free_pcie_slots": 0})
     [kind] = node_ports(Deal(with_way(project, MAIN_PLACE, "keep")).design)
     counts = {ports.network: ports.count for ports in kind.networks}
     assert counts == {"production": 2, "storage": 2, "corosync": corosync, "bmc": None}

@@ -79,10 +79,10 @@ BILLS = {
                 },
             ),
             (1, {"sw-crs518": 2, "quorum-mini": 1}),
-            # Four ports of each node, two between the switches, one of each to the customer's network.
-            (1, {"cable-dac-25g-3m": 4 * 4 + 2 + 2}),
-            # Corosync of each node, and one for the QDevice.
-            (1, {"cable-cat6a-10g-3m": 4 + 1}),
+            # Four ports of each node, and two between the switches.
+            (1, {"cable-dac-25g-3m": 4 * 4 + 2}),
+            # Corosync of each node, the QDevice, and each switch's uplink: this catalogue has no SFP+ cable for it.
+            (1, {"cable-cat6a-10g-3m": 4 + 1 + 2}),
         ],
     ),
     "two sites and a tie-breaker": (
@@ -103,9 +103,9 @@ BILLS = {
             ),
             (1, {**NODE, "ram-rdimm-32": 4, "nic-10g-2-t": 1, "nic-1g-4": 1, "cable-cat6a-10g-3m": 3}),
             (2, {"sw-crs518": 2}),
-            # At each site: the ports of two nodes, two between the switches, one of each to the network there and
-            # one to the other site.
-            (2, {"cable-dac-25g-3m": 2 * 4 + 2 + 2 + 2, "cable-cat6a-10g-3m": 2}),
+            # At each site: the ports of two nodes, two between the switches, and one of each to the other site.
+            # Corosync and each switch's uplink to the network there are copper.
+            (2, {"cable-dac-25g-3m": 2 * 4 + 2 + 2, "cable-cat6a-10g-3m": 2 + 2}),
         ],
     ),
     "two nodes on existing storage": (
@@ -230,7 +230,7 @@ FIGURES = {
         "compute.memory_after_failure_bytes": 2 * (after_kernel(192 * GIB) - 42 * GIB),
         # Two copies on two hosts per site: limited by a host that lost a drive, 90 % × 92 % × 99 % of 3 drives.
         "storage.usable_bytes": 9_445_033_481_521,
-        "power.typical_watts": 1250,
+        "power.typical_watts": 1249,
         "power.maximum_watts": 1966,
         "power.rack_units": 5 + 4,
         "quorum.votes": 5,
