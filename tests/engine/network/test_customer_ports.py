@@ -80,6 +80,21 @@ def test_priced_or_fixed_nodes_keep_their_cards_and_get_a_warning(hold):
     assert (deal.servers, OTHER_CONNECTOR_KEY in warning_keys(deal.design)) == (servers, True)
 
 
+@pytest.mark.parametrize(("slots", "ceph"), [(2, "+2 × 10 Gbit/s RJ45"), (0, "2 × 10 Gbit/s")])
+def test_fast_ports_on_copper_switches_get_cards_or_a_warning(slots, ceph):
+    project = reused_servers({25: 2, 1: 2}, count=4, slots=slots, switch_gbps=10, switch_connector="RJ45")
+    design = design_of(project)
+    assert ports_of(design)["ceph"] == ceph
+    warnings = [str(found.text) for found in design.warnings if found.key.endswith("/copper-modules")]
+    assert ["8 copper SFP modules" in text.replace("\xa0", " ") for text in warnings] == ([] if slots else [True])
+
+
+def test_storage_with_another_connector_than_the_switches_is_a_prerequisite():
+    storage = [{**ISCSI[0], "connector": "SFP+"}]
+    deal = deal_of(40, existing__switch_gbps=10, existing__switch_connector="RJ45", existing__storage=storage)
+    assert "network.array_ports_per_switch/other-connector" in {finding.key for finding in deal.design.findings}
+
+
 def test_priced_hardware_gets_a_warning_for_the_connector_of_the_storage():
     deal = deal_of(40, existing__switch_gbps=1, existing__storage=ISCSI).type_server_price(9000)
     assert OTHER_CONNECTOR_KEY not in warning_keys(deal.design)

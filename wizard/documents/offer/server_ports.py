@@ -35,6 +35,7 @@ def server_port_facts(source: DocumentSource) -> Iterator[Fact]:
     for name, cluster in clusters or [("", design)]:
         sentences = [*_describe_own_ports(cluster), *_describe_occupied_ports(cluster)]
         if sentences:
+            sentences.append(Text("Remote management takes one more switch port for each server."))
             value = ": ".join(filter(None, (name, " ".join(map(render, sentences)))))
             rows.append(Fact(render(Text("Ports of your servers")), value, "cabling"))
     yield from rows[:MAX_DESIGN_ROWS]

@@ -171,7 +171,7 @@ def _cabling_warnings(plan: HandoverPlan) -> Iterator[StepWarning]:
 
 def _switch_instructions(plan: HandoverPlan) -> Iterator[Text]:
     yield Text(
-        "Cables are numbered as in the offer; cables.csv contains the same rows for a label printer. Identify the "
+        "Cables are numbered as in the annex; cables.csv contains the same rows for a label printer. Identify the "
         "cards by their cables, and number identical cards in slot order. A port’s VLAN is untagged. A trunk to a "
         "node also carries the VM VLANs, tagged; a trunk between switches carries all VLANs common to both sides."
     )
