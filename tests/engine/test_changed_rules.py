@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections import Counter
 from operator import attrgetter
 
 import pytest
@@ -63,5 +62,5 @@ def test_each_job_of_a_replication_takes_its_time():
 
 
 def test_uplinks_per_switch_follow_the_rule():
-    bought = Counter({line.part: line.quantity for line in design_with_rules(CEPH, network__uplinks_per_switch=2).bill})
-    assert bought["cable-cat6a-10g-3m"] == 4 + 1 + 2 * 2
+    design = design_with_rules(CEPH, network__uplinks_per_switch=2)
+    assert sum(run.end.device == "lan" and run.network == "uplink" for run in design.cabling) == 2 * 2
