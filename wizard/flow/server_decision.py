@@ -48,6 +48,29 @@ def describe_chosen_servers(project: Project, assessment: Assessment) -> Text | 
     return describe_server_decision(project, assessment.existing, assessment.chosen, assessment.priced_on)
 
 
+def describe_offered_decision(
+    project: Project, verdict: ExistingAssessment | None, design: Design, on: date
+) -> Text | None:
+    """Return the decision for the customer. That the servers could be reused instead argues against the offer."""
+    decision = describe_server_decision(project, verdict, design, on)
+    is_replaced_by_choice = (
+        decision is not None
+        and not design.retained_nodes
+        and _describe_capacity(verdict) is not None
+        and not _has_age_as_reason(project, on)
+    )
+    # In a self-assessment, the reader is the one who chooses.
+    if is_replaced_by_choice and not project.offer.self_assessment:
+        return _describe_replacing(project, None, on)
+    return decision
+
+
+def _has_age_as_reason(project: Project, on: date) -> bool:
+    """Return whether the servers are due. An age that nobody has entered is not the user's reason for new ones."""
+    servers = project_estate(project).servers
+    return describe_age(servers, project, on) is not None and is_due_soon(servers, project, on)
+
+
 def describe_server_decision(
     project: Project, verdict: ExistingAssessment | None, design: Design, on: date
 ) -> Text | None:
@@ -101,8 +124,7 @@ def _describe_replacing(project: Project, verdict: ExistingAssessment | None, on
     estate = project_estate(project)
     age = describe_age(estate.servers, project, on)
     capacity = _describe_capacity(verdict)
-    # An age that nobody has entered is not the user's reason for new servers.
-    reasons = [age] if age and is_due_soon(estate.servers, project, on) else []
+    reasons = [age] if age and _has_age_as_reason(project, on) else []
     if verdict is not None and capacity is None:
         is_small = verdict.missing.cores or verdict.missing.memory_bytes
         reasons.append(Text("too small for the planned VMs") if is_small else Text("not sufficient without changes"))

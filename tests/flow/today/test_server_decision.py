@@ -66,11 +66,6 @@ def page_one(offer):
     ("server", "way", "sentence"),
     [
         ({"year": 2019}, "new", "Your 3 servers have enough capacity, but are 7 years old, so we replace them."),
-        (
-            {"year": 2024},
-            "new",
-            "We plan with new hardware; your 3 servers have enough capacity and could be reused instead.",
-        ),
         ({"year": 2024, "cores": 2}, "new", "Your 3 servers are too small for the planned VMs, so we replace them."),
         (
             {"year": 2022, "memory": 96 * GIB},

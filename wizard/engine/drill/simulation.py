@@ -194,6 +194,9 @@ class FailureDrill:
             return next(iter(self._backup_locations.items()))
         if any(cluster.rooms for cluster in self._design.clusters):
             return _QDEVICE, None
+        standby = self._design.standby
+        if standby is not None and standby.has_witness:
+            return _QDEVICE, self._site_locations.get(standby.site)
         is_fleet = bool(self._design.per_site)
         headquarters = self._answers.headquarters.name or self._design.nodes[0].site
         return _QDEVICE, self._site_locations.get(headquarters) if is_fleet else _SiteLocation("", 0)

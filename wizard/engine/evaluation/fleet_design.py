@@ -25,6 +25,7 @@ from wizard.engine.licences.findings import LICENCE_FINDING_RULES
 from wizard.engine.licences.items import is_purchase_calculation
 from wizard.engine.requirements.cluster_requests import ClusterRequest, answers_for, match_requests, plan_clusters
 from wizard.engine.requirements.context import Context
+from wizard.engine.topologies.site_pairs import qdevice_location
 from wizard.model.inputs.offer_terms import KEPT_HEADING
 from wizard.model.labels.names import POOL_LABELS, abbreviate_names, site_label
 from wizard.model.parts.catalogue import ConfiguredPlatform, Part
@@ -73,7 +74,10 @@ def build_fleet_design(
             return build_fleet_design(configuration, backup, unsynced, window)
     failover = evaluate_site_failover(takeover, per_site, figures.recovery, (backup, backup_design), context, ledger)
     findings = (*failover.findings, *switch_faults, *fleet_findings, *figures.findings)
-    figures = figures._replace(recovery=failover.recovery, findings=findings, standby=failover.standby)
+    standby = failover.standby
+    if standby is not None and standby.site is not None:
+        standby = replace(standby, has_witness=qdevice_location(configuration, context) == standby.site)
+    figures = figures._replace(recovery=failover.recovery, findings=findings, standby=standby)
     design = complete_design(configuration, figures, backup, backup_design, context, ledger)
     return replace(design, calculations=(*design.calculations, *_site_calculations(per_site)))
 

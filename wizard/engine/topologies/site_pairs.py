@@ -8,6 +8,7 @@ from fractions import Fraction
 from itertools import combinations
 
 from wizard.engine.requirements.context import Context
+from wizard.engine.topologies.quorum import has_qdevice_vote
 from wizard.model.inputs.project import Site, SiteLink
 from wizard.model.parts.configuration import Configuration
 from wizard.model.results.location import OFF_SITE, THIRD_SITE
@@ -106,7 +107,7 @@ def witness_location(context: Context) -> str:
 
 
 def qdevice_location(configuration: Configuration, context: Context) -> str | None:
-    """Return the location of the QDevice: the main one, unless there is a witness site or a need for it."""
+    """Return the location of the QDevice: the main one, unless another site must have it."""
     answers = context.answers
     may_share_machine = answers.backup.qdevice or answers.qdevice_on_storage
     shares_machine = may_share_machine and configuration.quorum_host is None
@@ -114,6 +115,11 @@ def qdevice_location(configuration: Configuration, context: Context) -> str | No
         return witness_location(context)
     if any(cluster.rooms > 1 for cluster in configuration.clusters):
         return witness_location(context)
+    # The standby cluster is needed when the main site is lost, so its witness must not be lost with that site.
+    if answers.standby is not None and not shares_machine:
+        standby_clusters = (cluster for cluster in configuration.clusters if cluster.site == answers.standby.name)
+        if any(map(has_qdevice_vote, standby_clusters)):
+            return answers.standby.name
     return backup_location(0, context)
 
 

@@ -13,6 +13,7 @@ from wizard.model.values.text import Text
 
 _CHANGES: Final = {
     "solution": Text("a different solution"),
+    "models": Text("a different server model"),
     "services": Text("other services"),
     "capacity": Text("a different capacity"),
     "node": Text("other consequences of a node failure"),
@@ -27,9 +28,18 @@ def introduction_for(offer: Offer, text: str) -> SellerText:
     # This loads the chapters, which an offer with the standard text does not need.
     from wizard.documents.offer.introduction_basis import introduction_basis
 
-    # The headroom is calculated only for the documents, and follows from the other facts.
-    basis = introduction_basis(replace(offer, spare_growth_percent=0), text)
-    return SellerText(text=text, language=offer.project.customer.language, written_for=basis)
+    return SellerText(text=text, language=offer.project.customer.language, written_for=introduction_basis(offer, text))
+
+
+def _as_written_now(offer: Offer, own: SellerText) -> SellerText:
+    """Return an introduction with the offer's present facts, in the form in which its own were stored."""
+    from wizard.documents.offer.earlier_introductions import earlier_basis
+    from wizard.documents.offer.introduction_basis import FORMAT_KEY
+
+    if FORMAT_KEY in own.written_for:
+        return introduction_for(offer, own.text)
+    basis = earlier_basis(offer, own.text)
+    return SellerText(text=own.text, language=offer.project.customer.language, written_for=basis)
 
 
 def reason_for(offer: Offer, text: str) -> SellerText:
@@ -52,7 +62,7 @@ def describe_outdated_introduction(offer: Offer) -> Text | None:
     own = offer.project.offer.introduction
     if own is None or not offer.draft or not has_introduction(offer):
         return None
-    now = introduction_for(offer, own.text)
+    now = _as_written_now(offer, own)
     if own.is_current(now.language, now.written_for):
         return None
     text = Text(

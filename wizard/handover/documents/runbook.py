@@ -71,6 +71,7 @@ from wizard.handover.documents.variables import example_files
 from wizard.model.delivery.handover import HandoverPlan, Installation
 from wizard.model.results.design_names import design_label
 from wizard.model.values.faults import sanitise_line
+from wizard.model.values.proxmox_release import PVE_VERSION
 from wizard.model.values.text import Text
 
 _MAX_LINE_LENGTH = 100
@@ -92,7 +93,6 @@ _EXISTING_INTRODUCTION = Text(
     "runbook.md. “read” prompts for values that only you know: this folder contains no passwords. free-drives selects "
     "only empty drives. Every step that erases existing data starts with a warning."
 )
-_PVE_VERSION = "9.3"
 _CHECKED_PVE_VERSION = "9.2"
 _BACKUP_SERVER_VERSION = "4.2"
 _MANAGER_VERSION = "1.1"
@@ -213,7 +213,7 @@ def _extension_steps(cluster: Installation, plan: HandoverPlan) -> Iterator[Runb
 
 
 def _introduction(plan: HandoverPlan) -> Iterator[Text]:
-    versions = [f"Proxmox VE {_PVE_VERSION}"]
+    versions = [f"Proxmox VE {PVE_VERSION}"]
     if release := plan.values.get("ceph-release"):
         versions.append(f"Ceph {release.capitalize()}")
     if plan.having("backup"):

@@ -65,6 +65,8 @@ class Standby:
     """How many of those VMs run at the same site as their backup server. Null in an older stored result."""
     syncs_standby_only: bool | None = None
     """Whether the backup sync leaves out the VMs that cannot be started there. Null in an older stored result."""
+    has_witness: bool = False
+    """Whether the QDevice stands at the standby site, because the cluster there needs it."""
 
     @property
     def mirrors_rbd(self) -> bool:

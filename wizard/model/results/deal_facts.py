@@ -40,6 +40,8 @@ class FailureGroup(NamedTuple):
     """The planned failure after which a VM cannot restart."""
     cannot_rebuild: bool
     """Whether Ceph has no node for the copies of a failed one."""
+    failover: SiteLoss | None = None
+    """The manual failover to another site, which servers without a reserve can use instead of a repair."""
 
     @property
     def clusters(self) -> list[SiteDesign]:
@@ -207,7 +209,10 @@ def _failure_groups(design: Design, sites: Sequence[SiteFacts]) -> Iterator[Fail
             continue
         shortfall = next((cluster.recovery.shortfall for cluster in clusters if cluster.recovery.shortfall), None)
         cannot_rebuild = any(finding.rule in NO_REBUILD_RULES for cluster in clusters for finding in cluster.findings)
-        yield FailureGroup(matching, ServerFailure.of(design, clusters), shortfall, cannot_rebuild)
+        failover = None
+        if not has_reserve and all(site.site_loss.outcome == "manual" for site in matching):
+            failover = max((site.site_loss for site in matching), key=severity_of)
+        yield FailureGroup(matching, ServerFailure.of(design, clusters), shortfall, cannot_rebuild, failover)
 
 
 def _capacity_limits(design: Design) -> CapacityLimits:

@@ -10,6 +10,7 @@ from wizard.documents.drawings.system.contents import Cluster
 from wizard.model.values.text import Text
 
 _MAX_KINDS = 4
+_LABEL = Style(size=TITLE.size)
 
 
 def draw_captions(canvas: Canvas, cluster: Cluster, area: Box, notes: Iterable[Text | None]) -> float:
@@ -20,7 +21,9 @@ def draw_captions(canvas: Canvas, cluster: Cluster, area: Box, notes: Iterable[T
         kinds = []
         notes = (words.summarise_nodes(cluster), *notes)
     for which, hardware in kinds:
-        label = (which, Style(size=TITLE.size))
+        if len(kinds) == 1:
+            which = _with_model(canvas, cluster, which, hardware, area.width)
+        label = (which, _LABEL)
         if canvas.fits_in_line(label, (hardware, TITLE), area.width):
             canvas.pair((area.centre, y), label, (hardware, TITLE))
             y += 19
@@ -31,6 +34,19 @@ def draw_captions(canvas: Canvas, cluster: Cluster, area: Box, notes: Iterable[T
     for note in filter(None, (ports, *notes)):
         y = canvas.paragraph((area.centre, y), note, QUIET, area.width) + 1
     return y - 11
+
+
+def _with_model(canvas: Canvas, cluster: Cluster, which: Text, hardware: Text, width: float) -> Text:
+    """Return the model of equal nodes in place of their label, unless that needs a further line."""
+    platforms = {node.hardware.platform for node in cluster.nodes}
+    model = canvas.node_models.get(platforms.pop())
+    if model is None or platforms:
+        return which
+    named = Text("Each {model}", model=model) if len(cluster.nodes) > 1 else model
+    has_own_line = not canvas.fits_in_line((which, _LABEL), (hardware, TITLE), width)
+    if has_own_line or canvas.fits_in_line((named, _LABEL), (hardware, TITLE), width):
+        return named
+    return which
 
 
 def undrawn_notes(cluster: Cluster, vms_per_tile: int, drawn_switches: int) -> Iterator[Text]:
