@@ -18,6 +18,7 @@ from wizard.documents.formatting import MAX_NAME_LENGTH, Formatter, truncate_lin
 from wizard.documents.offer.bill import article_texts, default_group_title
 from wizard.documents.offer.source import DocumentSource
 from wizard.documents.package_price import apply_package_price
+from wizard.model.inputs.offer_terms import OPTIONAL_TERMS
 from wizard.model.sales.bill_file import (
     BILL_FORMAT,
     BILL_SCHEMA,
@@ -290,6 +291,7 @@ def _party_and_terms_fields(offer: Offer) -> dict[str, Any]:
         "delivery": particulars.delivery or None,
         "payment": particulars.payment or None,
         "warranty": particulars.warranty or None,
+        **{name: getattr(particulars, name) for name in OPTIONAL_TERMS},
     }
 
 

@@ -16,6 +16,7 @@ from wizard.engine.requirements.defaults import resolve_answers
 from wizard.flow.offer.order_checks import row_name
 from wizard.flow.offer.send_checks import describe_binding_examples
 from wizard.flow.offer.services import offer_rules
+from wizard.model.inputs.offer_terms import OPTIONAL_TERMS
 from wizard.model.inputs.tender import MET_STATUSES, Answer, Requirement
 from wizard.model.labels.names import join_texts, name_requirements
 from wizard.model.results.backup import RAIDZ_RESTORE
@@ -66,6 +67,9 @@ def limit_tasks(offer: Offer, language: Language) -> Iterator[BidTask]:
         yield BidTask("compare", Text("“{words}”", words=provided), Text("The buyer provides"))
     if offer.project.offer.payment or offer.project.offer.delivery:
         text = Text("The bid leaves out your delivery time and payment terms. Those of the tender apply.")
+        yield BidTask("compare", text, Text("Terms"))
+    if any(getattr(offer.project.offer, name) for name in OPTIONAL_TERMS):
+        text = Text("The bid leaves out your terms for freight, billing and subscriptions. Those of the tender apply.")
         yield BidTask("compare", text, Text("Terms"))
     for deviation in offer.sized.deviations:
         yield BidTask("compare", deviation.text, Text("Deviation"), "design")

@@ -9,6 +9,7 @@ from typing import Final
 from wizard.documents.drawings.system.words import offline_media, offsite_place
 from wizard.documents.offer.failure_table import main_failure_outcomes
 from wizard.documents.offer.key_facts import FAILOVER_TIME, KeyFact, key_facts
+from wizard.documents.offer.optional_terms import optional_terms
 from wizard.documents.offer.parties import address_lines
 from wizard.documents.offer.site_names import at_any_cluster
 from wizard.documents.offer.tax import tax_rate_label
@@ -159,6 +160,7 @@ def term_rows(offer: Offer) -> PrintedRows:
         "tax": (Text("Tax"), _describe_tax(offer)),
         "currency": (Text("Currency"), typed(offer.currency)),
     }
+    terms.update(optional_terms(offer).items())
     terms.update(_support_terms(offer))
     rows: PrintedRows = {}
     for key, (label, value) in terms.items():

@@ -8,7 +8,7 @@ from typing import Final
 from pydantic import ValidationError
 
 from wizard.model.inputs.answers import with_answer
-from wizard.model.inputs.brand import COMMERCIAL_TERM_KINDS
+from wizard.model.inputs.brand import COMMERCIAL_TERM_KINDS, USUAL_TERMS
 from wizard.model.inputs.offer_terms import EMPTY_PARTICULARS, OfferTerms, Particulars, Pricing
 from wizard.model.inputs.project import Project
 
@@ -42,5 +42,5 @@ def lacking_details(details: Particulars) -> set[str]:
 def details_to_remember(terms: OfferTerms, names: set[str]) -> Particulars:
     """Return the named details of an offer, without the terms of a bid: the buyer has set those."""
     if terms.mode == "tender":
-        names = names.difference(COMMERCIAL_TERM_KINDS)
+        names = names.difference(USUAL_TERMS)
     return Particulars(**{name: getattr(terms, name) for name in names})

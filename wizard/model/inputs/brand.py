@@ -8,9 +8,13 @@ from typing import Literal, get_args
 
 from wizard.model.inputs.offer_terms import (
     EMPTY_PARTICULARS,
+    OPTIONAL_TERMS,
+    Freight,
     Particulars,
     ScopePart,
+    ServiceBilling,
     StandardServiceText,
+    SubscriptionStart,
     VendorContact,
 )
 from wizard.model.values.country import PaperSize
@@ -20,6 +24,8 @@ BRAND_TEXT_KINDS: tuple[BrandTextKind, ...] = get_args(BrandTextKind)
 """Texts a partner can supply: cover letter, introduction, note on free software, terms and closing page."""
 CommercialTermKind = Literal["delivery", "payment", "warranty", "service_terms"]
 COMMERCIAL_TERM_KINDS: tuple[CommercialTermKind, ...] = get_args(CommercialTermKind)
+USUAL_TERMS = (*COMMERCIAL_TERM_KINDS, *OPTIONAL_TERMS)
+"""The terms that a branding supplies, except to a bid."""
 
 
 @dataclass(frozen=True)
@@ -60,6 +66,9 @@ class Brand:
     tax_name: str = ""
     paper_size: PaperSize | None = None
     number_prefix: str = ""
+    freight: Freight | None = None
+    service_billing: ServiceBilling | None = None
+    subscription_start: SubscriptionStart | None = None
 
     def particulars(self, language: str) -> Particulars:
         """Return the default offer details for a language; a project may override them."""
@@ -71,6 +80,7 @@ class Brand:
             "tax_name": self.tax_name,
             "paper_size": self.paper_size,
             "number_prefix": self.number_prefix,
+            **{name: getattr(self, name) for name in OPTIONAL_TERMS},
             "service_texts": tuple(
                 StandardServiceText(service=service, part=part, text=text)
                 for (code, service, part), text in self.service_texts.items()
@@ -98,6 +108,9 @@ class Brand:
             tax_name=merged.tax_name,
             paper_size=merged.paper_size,
             number_prefix=merged.number_prefix,
+            freight=merged.freight,
+            service_billing=merged.service_billing,
+            subscription_start=merged.subscription_start,
             conditions={**self.conditions, **terms},
             service_texts={**self.service_texts, **service_texts},
         )

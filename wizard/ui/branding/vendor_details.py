@@ -8,8 +8,8 @@ from functools import partial
 from operator import attrgetter
 
 from wizard.model.inputs.brand import Brand, CommercialTermKind
+from wizard.model.inputs.offer_terms import OPTIONAL_TERMS
 from wizard.model.labels.field_table import FIELDS
-from wizard.model.values.country import PAPER_SIZE_LABELS
 from wizard.model.values.text import Text
 from wizard.ui.branding.editor import BrandEditor
 from wizard.ui.runtime.scheduler import WorkSteps
@@ -22,7 +22,6 @@ from wizard.ui.widgets.text_edits import LineEdit
 
 _TAX_NAME = FIELDS["offer.tax_name"]
 _NUMBER_PREFIX = FIELDS["offer.number_prefix"]
-_PAPER_SIZE = FIELDS["offer.paper_size"]
 
 
 class VendorDetailsCard(Card):
@@ -33,7 +32,7 @@ class VendorDetailsCard(Card):
         self._editor = editor
         self.lines: dict[str, LineEdit] = {}
         self.language = ComboBox()
-        self.paper_size = ComboBox()
+        self.choices: dict[str, ComboBox] = {}
         for code, name in languages.items():
             self.language.addItem(name, code)
         self.language.setCurrentIndex(max(self.language.findData(i18n.current_language().code), 0))
@@ -47,11 +46,9 @@ class VendorDetailsCard(Card):
         self._add_line_field(
             "number_prefix", _NUMBER_PREFIX.label, lambda text: replace(self._editor.brand, number_prefix=text)
         )
-        self.paper_size.addItem(localise(_PAPER_SIZE.empty), None)
-        for size, label in PAPER_SIZE_LABELS.items():
-            self.paper_size.addItem(localise(label), size)
-        self.paper_size.activated.connect(self._on_paper_size)
-        self.add(LabelledControl(localise(_PAPER_SIZE.label), self.paper_size))
+        yield
+        for field in ("paper_size", *OPTIONAL_TERMS):
+            self._add_choice(field)
         yield
         self.add(LabelledControl(tr("Language of the terms"), self.language))
         for subject, (name, hint) in CONDITION_LABELS.items():
@@ -66,8 +63,14 @@ class VendorDetailsCard(Card):
         line.textEdited.connect(lambda text: self._editor.apply_change(with_text(text), name, path))
         self.add(LabelledControl(localise(name), line, localise(hint)))
 
-    def _on_paper_size(self) -> None:
-        self._editor.set_field("paper_size", self.paper_size.currentData(), _PAPER_SIZE.label)
+    def _add_choice(self, field: str) -> None:
+        spec = FIELDS[f"offer.{field}"]
+        combo = self.choices[field] = ComboBox()
+        combo.addItem(localise(spec.empty), None)
+        for value, label in (spec.choices or {}).items():
+            combo.addItem(localise(label), value)
+        combo.activated.connect(lambda: self._editor.set_field(field, combo.currentData(), spec.label))
+        self.add(LabelledControl(localise(spec.label), combo))
 
     def _with_contact(self, part: str, text: str) -> Brand:
         brand = self._editor.brand
@@ -85,7 +88,8 @@ class VendorDetailsCard(Card):
         conditions = {key: wording for key, wording in brand.conditions.items() if key[0] == code}
         entered = replace(brand, conditions=conditions).particulars(code)
         printed = brand.particulars(code)
-        self.paper_size.setCurrentIndex(max(self.paper_size.findData(brand.paper_size), 0))
+        for field, combo in self.choices.items():
+            combo.setCurrentIndex(max(combo.findData(getattr(brand, field)), 0))
         for path, line in self.lines.items():
             line.setPlaceholderText(attrgetter(path)(printed))
             if line.text() != (text := attrgetter(path)(entered)):

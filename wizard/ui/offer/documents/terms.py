@@ -6,7 +6,8 @@ from PySide6.QtCore import Qt
 
 from wizard.flow.offer.defaults import offer_defaults
 from wizard.flow.offer.usual_terms import lacking_details
-from wizard.model.inputs.brand import COMMERCIAL_TERM_KINDS
+from wizard.model.inputs.brand import COMMERCIAL_TERM_KINDS, USUAL_TERMS
+from wizard.model.inputs.offer_terms import OPTIONAL_TERMS
 from wizard.model.labels.field_table import FIELDS
 from wizard.model.sales.offer import Offer
 from wizard.ui.offer.documents.parties import UsualDetailsRow
@@ -14,6 +15,7 @@ from wizard.ui.offer.documents.remember import RememberDetails
 from wizard.ui.offer.documents.row import RowState, SubjectRow
 from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import localise, tr
+from wizard.ui.widgets.fields.form import ChoiceField
 from wizard.ui.widgets.fields.project_fields import create_field, create_line_field
 
 
@@ -50,7 +52,10 @@ class TermsRow(UsualDetailsRow):
         valid_days = create_line_field(session, "offer.valid_days")
         valid_days.set_placeholder(str(offer_defaults()["valid_days"]))
         paths = ("offer.binding_until", "budget.subscription_years", "offer.validity_reason")
-        others = [valid_days, *(create_field(session, path) for path in paths)]
+        self._optional = {
+            name: ChoiceField(session, f"offer.{name}", FIELDS[f"offer.{name}"].label, ()) for name in OPTIONAL_TERMS
+        }
+        others = [*self._optional.values(), valid_days, *(create_field(session, path) for path in paths)]
         self._by_path = {field.path: field for field in (*usual, *others)}
         self.add_fields(usual, *others, columns=1)
 
@@ -72,12 +77,25 @@ class TermsRow(UsualDetailsRow):
             field = self._by_path[path]
             field.setVisible(is_shown or field.hasFocus() or path in self.session.drafts)
         self.fields.close_gaps()
+        self._show_optional_terms()
         self.show_details(state, self._missing(state) | {point.action.template for point in self.points})
         parts = [details.delivery, details.payment]
         if state.internal is not None:
             parts.append(_describe_validity(state.internal))
         self.show_summary(" · ".join(filter(None, parts)), tr("Delivery, payment and validity"))
-        self.remember.offer_details(set(COMMERCIAL_TERM_KINDS))
+        self.remember.offer_details(set(USUAL_TERMS))
+
+    def _show_optional_terms(self) -> None:
+        """List each term's choices. The first leaves the term to the branding, so it names what applies then."""
+        project = self.session.project
+        usual = self.session.services.vendor_details(project.customer.language)
+        for name, field in self._optional.items():
+            spec = FIELDS[field.path]
+            choices = spec.choices or {}
+            unset = localise(spec.empty)
+            if getattr(usual, name) is not None and project.offer.mode != "tender":
+                unset = tr("as in your branding: {term}", term=choices[getattr(usual, name)])
+            field.set_options([(None, unset), *((value, localise(label)) for value, label in choices.items())])
 
     def _missing(self, state: RowState) -> set[str]:
         if self.session.project.offer.mode != "binding":
