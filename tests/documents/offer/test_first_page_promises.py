@@ -14,6 +14,8 @@ from wizard.documents.offer import key_facts as key_facts_module
 from wizard.documents.offer.document import offer_document
 from wizard.documents.offer.failure_table import failure_scenarios
 from wizard.documents.offer.key_facts import key_facts
+from wizard.engine.requirements.defaults import resolve_answers
+from wizard.flow.installation.machines import MachinePlanner
 from wizard.flow.offer.seller_texts import introduction_for
 from wizard.flow.server_decision import describe_chosen_servers
 from wizard.model.inputs.project import Project
@@ -92,7 +94,7 @@ def test_a_model_is_named_only_if_it_is_chosen_or_priced():
     deal = deal_of(80)
     assert note_on("vms", deal.offer) == "They all run in one cluster."
     priced = deal.use_prices(own_price_sizer(1)).offer
-    assert note_on("vms", priced).startswith("They run on")
+    assert note_on("vms", priced) == f"They run on {deal.design.node_count} × Supermicro AS-1115CS-TNR or equal."
 
 
 def test_the_caption_names_the_model_if_the_first_fact_has_other_sentences():
@@ -141,6 +143,10 @@ def test_the_witness_of_a_standby_cluster_stands_at_the_standby_site():
     assert [nodes.site for nodes in deal.design.nodes if nodes.role == "qdevice"] == ["Fulda"]
     assert {line.location for line in deal.offer.lines if line.group == "quorum"} == {"Fulda"}
     assert "witness is at the standby site" in str(document_of(deal).blocks)
+    design = deal.design
+    planner = MachinePlanner(design, resolve_answers(deal.project, deal.sizer.rulebook), {})
+    _, standby = planner.plan_installations([None, None])
+    assert standby.qdevice.legs[0].cidr.rpartition(".")[0] == standby.members[0].legs[0].cidr.rpartition(".")[0]
 
 
 def test_only_the_seller_reads_that_the_servers_could_be_reused():

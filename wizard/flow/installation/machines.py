@@ -114,7 +114,11 @@ class MachinePlanner:
         node_set = next((node_set for node_set in self._design.nodes if node_set.role == "qdevice"), None)
         if node_set is None and self._answers.backup.qdevice and servers:
             return servers[0]
-        slot = self._next_slot(_WITNESS if self._first_rooms else headquarters, "qdevice", "qdevice", node_set)
+        location = _WITNESS if self._first_rooms else headquarters
+        standby = self._design.standby
+        if standby is not None and standby.has_witness:
+            location = self._location_key(standby.site)
+        slot = self._next_slot(location, "qdevice", "qdevice", node_set)
         running = any_running and (node_set is None or node_set.owned)
         on_storage = self._answers.storage_has_qdevice and self._design.needs_customers_qdevice
         slot = replace(slot, running=running and not on_storage, on_storage=on_storage)

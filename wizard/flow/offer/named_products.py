@@ -10,6 +10,8 @@ from wizard.model.sales.node_model import NodeModel
 from wizard.model.sales.offer import Offer
 from wizard.model.values.proxmox_release import PVE_VERSION
 
+_CLASS_SUFFIX = " class"
+
 
 def with_named_products(offer: Offer) -> Offer:
     """Return a priced offer with these names. The copy of an earlier revision gets none that it did not have."""
@@ -34,11 +36,13 @@ def _node_models(offer: Offer) -> tuple[NodeModel, ...]:
         if chassis is None or not _is_sellers_choice(offer, chassis):
             continue
         is_class = chassis.generic and not chassis.sold_as
-        if is_class and (chassis.vendor == "generic" or not chassis.example):
-            continue
-        name = chassis.example if is_class else chassis.full_name
-        # What follows a comma describes the bays.
-        models.append(NodeModel(part_id, name.partition(", ")[0], int(count), is_class))
+        name = chassis.full_name.partition(", ")[0]  # What follows a comma describes the bays.
+        if is_class:
+            # A class has a name only if it is one manufacturer's model, as in “Supermicro AS-1115CS-TNR class”.
+            if chassis.vendor == "generic" or "/" in chassis.vendor or not name.endswith(_CLASS_SUFFIX):
+                continue
+            name = name.removesuffix(_CLASS_SUFFIX)
+        models.append(NodeModel(part_id, name, int(count), is_class))
     return tuple(models)
 
 
