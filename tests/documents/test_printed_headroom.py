@@ -63,6 +63,15 @@ def test_the_headroom_ends_where_a_stated_link_is_full(monkeypatch):
     assert faults_after_growth(deal, headroom(deal))
 
 
+def test_the_headroom_keeps_the_required_recovery_time_of_a_site(monkeypatch):
+    deal = deal_with_standby_server(12)
+    deal.answer({"availability.site_rto_minutes": int(deal.design.recovery.site_rto_minutes) + 2})
+    assert headroom(deal) > 0
+    assert not faults_after_growth(deal, headroom(deal))
+    monkeypatch.setattr(first_limit, "_misses_site_targets", lambda design, grown: False)
+    assert faults_after_growth(deal, headroom(deal))
+
+
 def test_a_sent_revision_keeps_its_headroom():
     sent = Deal(deal_of(8).send().project).offer
     assert with_spare_growth(replace(sent, spare_growth_percent=77)).spare_growth_percent == 77
