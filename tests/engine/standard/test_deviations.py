@@ -19,7 +19,7 @@ PINNED = [
     ),
     (200, {"drive_kind": "sata-ssd"}, "drives", "we recommend NVMe drives"),
     (120, {"drives_per_node": 12}, "drives bays", "A node has 12 drives for Ceph; we recommend 4 to 10."),
-    (120, {"switch": "sw-crs518"}, "switches", "We recommend data-centre switches"),
+    (120, {"switch": "sw-crs518"}, "switches", "we recommend data-centre switches"),
     (
         80,
         {"topology": "cluster-shared", "array": "nfs"},

@@ -16,6 +16,7 @@ from wizard.engine.storage.drive_selection import DrivePool, PoolRequest, raid_p
 from wizard.engine.storage.node_pools import context_for_medium, demand_by_medium
 from wizard.engine.topologies import networks
 from wizard.engine.topologies.preconditions import best_existing_storage, collect_reasons, unused_storage_reason
+from wizard.model.inputs.standard import Advised
 from wizard.model.parts.catalogue import Array
 from wizard.model.parts.configuration import Arrays, StorageArray
 from wizard.model.parts.node_group import StorageMedium
@@ -89,16 +90,21 @@ def missed_array_limits(part: Array, drives: int, limits: Limits, context: Conte
     if part.grade != "data-centre" and not limits.entry_array:
         yield Text("The storage system is an entry-level model, which cannot be scaled out.")
     if part.ports.gbps < limits.min_array_gbps:
-        text = Text("The storage system has {gbps} Gbit/s ports; we recommend {least}.")
-        yield text.filled(gbps=part.ports.gbps, least=limits.min_array_gbps)
+        missed = Advised(Text("The storage system has {gbps} Gbit/s ports"), Text("we recommend {least}"))
+        yield missed.filled(gbps=part.ports.gbps, least=limits.min_array_gbps)
     if limits.array_bay_fill < 1 and drives > part.bays * limits.array_bay_fill:
-        text = Text("The storage system uses {n} of {bays:bay|bays}; we recommend at most {most:percent}.")
-        yield text.filled(n=drives, bays=part.bays, most=limits.array_bay_fill)
+        missed = Advised(
+            Text("The storage system uses {n} of {bays:bay|bays}"), Text("we recommend at most {most:percent}")
+        )
+        yield missed.filled(n=drives, bays=part.bays, most=limits.array_bay_fill)
     if limits.array_iops_fill < 1:
         load = Fraction(context.demand.expected_iops, part.iops)
         if limits.array_iops_fill < load <= 1:
-            text = Text("The storage system runs at {load:percent} of its IOPS; we recommend at most {most:percent}.")
-            yield text.filled(load=load, most=limits.array_iops_fill)
+            missed = Advised(
+                Text("The storage system runs at {load:percent} of its IOPS"),
+                Text("we recommend at most {most:percent}"),
+            )
+            yield missed.filled(load=load, most=limits.array_iops_fill)
 
 
 def _array_pool_sets(

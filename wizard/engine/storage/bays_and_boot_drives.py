@@ -7,6 +7,7 @@ from typing import NamedTuple
 
 from wizard.engine.cluster.shape import Shape, StorageKind
 from wizard.engine.requirements.design_standard import Limits
+from wizard.model.inputs.standard import Advised
 from wizard.model.parts.catalogue import BootDevice, Catalogue, Controller, Drive, Platform
 from wizard.model.parts.node_group import BootDevices, Controllers, NodeGroup
 from wizard.model.parts.server_options import options_for
@@ -127,5 +128,8 @@ def missed_drive_sizes(machine: NodeGroup, limits: Limits) -> Iterator[Text]:
         smallest = min((drives.part for drives in pool.drives), key=lambda drive: drive.bytes)
         max_drives = limits.max_drives_of(smallest)
         if max_drives is not None and pool.drive_count > max_drives:
-            text = Text("A server has {n} small drives of {size:sold}; we recommend at most {most}, or larger ones.")
-            yield text.filled(n=pool.drive_count, size=smallest.bytes, most=max_drives)
+            missed = Advised(
+                Text("A server has {n} small drives of {size:sold}"),
+                Text("we recommend at most {most}, or larger ones"),
+            )
+            yield missed.filled(n=pool.drive_count, size=smallest.bytes, most=max_drives)

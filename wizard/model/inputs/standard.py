@@ -37,8 +37,6 @@ STANDARD_RULES: tuple[StandardRule, ...] = tuple(
     rule for rule in get_args(StandardRule) if rule != RETIRED_STANDARD_RULE
 )
 """The rules of a standard, from the least important to the most."""
-_SELLER_RULES: tuple[StandardRule, ...] = ("subscription", "memory", "bays", "switches", "servers")
-"""Missing one of these costs neither data, availability nor any of the stated capacity."""
 
 SubscriptionLevel = Literal["community", "basic", "standard", "premium"]
 SUBSCRIPTION_LEVELS: tuple[SubscriptionLevel, ...] = get_args(SubscriptionLevel)
@@ -113,6 +111,27 @@ class Deviation:
     """The indices of the clusters that ``text`` names; empty if it concerns the whole design."""
 
     @property
-    def seller_only(self) -> bool:
-        """Whether it is no risk for the customer, so that the offer and the bill of materials omit it."""
-        return self.rule in _SELLER_RULES
+    def fact(self) -> Text:
+        """What the design has, without the standard's advice and without the clusters in ``sites``."""
+        text = dict(self.text.values)["text"] if self.sites else self.text
+        return _without_advice(text)
+
+
+class Advised(NamedTuple):
+    """The two halves of a deviation's sentence. An offer prints only the first, so as not to argue with itself."""
+
+    fact: Text
+    advice: Text
+
+    def filled(self, **values: object) -> Text:
+        """Return the whole sentence."""
+        return Text("{fact}; {advice}.", fact=self.fact.filled(**values), advice=self.advice.filled(**values))
+
+
+def _without_advice(text: Text) -> Text:
+    values = dict(text.values)
+    if "advice" in values:
+        return Text("{text}.", text=values["fact"])
+    if isinstance(values.get("text"), Text):  # It has a prefix, such as the name of a pool.
+        return text.filled(text=_without_advice(values["text"]))
+    return text
