@@ -41,7 +41,7 @@ from wizard.documents.offer.plain_language import (
     plain_title,
 )
 from wizard.documents.offer.prerequisites import prerequisite_blocks
-from wizard.documents.offer.price import caveat_blocks, licence_notes
+from wizard.documents.offer.price import caveat_blocks, licence_notes, licence_pointer
 from wizard.documents.offer.scope import excluded_items, scope_lists
 from wizard.documents.offer.self_assessment import estimated_price_box, price_estimate
 from wizard.documents.offer.source import DocumentSource
@@ -88,7 +88,9 @@ def report_second_page(source: DocumentSource, crowding: Crowding) -> Iterator[B
         yield _answers_and_exclusions(source)
     if (included := scope_lists(source)).panels:
         yield included
-    yield from (Paragraph(note, "small") for note in licence_notes(source, with_amount=False))
+    yield from (
+        Paragraph(note, "small") for note in (*licence_notes(source, with_amount=False), *licence_pointer(source))
+    )
     yield from failure_table_blocks(source)
     restore = plain_backup(source.offer.design).restore
     if source.facts.backup.kind == "provider" and restore is not None:

@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 
 from wizard.engine.calculation.ledger import Ledger
-from wizard.engine.network.port_findings import ASSUMED_CONNECTOR_KEY, LAN_PORT_KEYS
+from wizard.engine.network.port_findings import LAN_PORT_KEYS
 from wizard.engine.requirements.cluster_requests import ClusterRequest
 from wizard.engine.requirements.context import Context
 from wizard.model.inputs.standard import Deviation
@@ -17,6 +17,7 @@ from wizard.model.parts.standby import MANUAL_FAILOVER_NOTICE
 from wizard.model.results.design import SiteDesign
 from wizard.model.results.design_names import cluster_label
 from wizard.model.results.findings import ARRAY_EXPANSION_KEY, Finding
+from wizard.model.results.ports import ASSUMED_CONNECTOR_KEY
 from wizard.model.values.judgement import Level
 from wizard.model.values.text import Text
 from wizard.model.values.units import GB

@@ -18,7 +18,7 @@ from wizard.flow.scenarios.remedy_table import REMEDY_RULES
 from wizard.model.inputs.offer_terms import SCOPE_PARTS
 from wizard.model.labels.names import join_texts, join_with_and
 from wizard.model.results.deal_facts import Service
-from wizard.model.results.licence_notes import separate_licence_items, transfer_note
+from wizard.model.results.licence_notes import separate_licence_items
 from wizard.model.results.line_keys import base_key
 from wizard.model.sales.offer import Offer, OfferLine
 from wizard.model.sales.offer_facts import offer_facts
@@ -183,7 +183,7 @@ def _exclusion_row(offer: Offer) -> PrintedRow:
 
 
 def _licence_rows(offer: Offer) -> PrintedRows:
-    """Return the estimate for the licences that the total omits, and what it assumes."""
+    """Return the estimate for the licences that the total omits."""
     design = offer.design
     rows: PrintedRows = {}
     if design.licences_to_buy:
@@ -194,6 +194,4 @@ def _licence_rows(offer: Offer) -> PrintedRows:
             quantities = tuple((line.part, line.quantity) for line in design.licences_to_buy)
             cells["packs"] = Cell(join_texts(packs, " · "), "detail", "value", figure=quantities)
         rows["estimate"] = PrintedRow("scope", LICENCES_TITLE, cells, if_missing=_NONE)
-    if (assumption := transfer_note(design)) is not None:
-        rows["transfer"] = _scope_row(Text("Your licences"), assumption)
     return rows

@@ -8,6 +8,7 @@ from typing import Final
 
 from wizard.documents.formatting import MAX_SENTENCE_LENGTH
 from wizard.documents.package_price import PACKAGE_TITLE
+from wizard.flow.export.printed_conditions import condition_pairs, condition_summary
 from wizard.flow.export.printed_facts import fact_rows, term_rows
 from wizard.flow.export.printed_items import item_rows
 from wizard.flow.export.printed_rows import REPRICED, PrintedRows, RowPair, paired_rows
@@ -20,6 +21,7 @@ from wizard.flow.results.spare_growth import with_spare_growth
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.inputs.project import Project, Revision
 from wizard.model.inputs.revisions import project_as_sent, without_revisions
+from wizard.model.sales.conditions import SUBJECT_LABELS
 from wizard.model.sales.offer import Offer, OfferChange
 from wizard.model.sales.offer_facts import offer_facts
 from wizard.model.sales.revision_changes import ChangedRow, RevisionChanges
@@ -48,10 +50,12 @@ def with_changes_since_revision(offer: Offer, project: Project, *, has_remedies:
         return offer
     sent = project.revisions[-1]
     changes = _compare(_sent_offer(project, sent), replace(offer, project=project), sent, has_remedies=has_remedies)
-    if not changes.details and sent.has_expired(offer.date) and without_revisions(project) == sent.asked:
+    # A warning can follow from the date alone.
+    has_same_offer = all(row.label in SUBJECT_LABELS.values() for row in changes.details)
+    if has_same_offer and sent.has_expired(offer.date) and without_revisions(project) == sent.asked:
         until = Text("{day}", day=offer.valid_until)
         renewal = (ChangedRow("term", Text("Valid until"), Text("{day}", day=sent.valid_until), until, (until,)),)
-        changes = replace(changes, summary=renewal, details=renewal)
+        changes = replace(changes, summary=(*renewal, *changes.summary), details=(*renewal, *changes.details))
     amounts = [row for row in changes.details if row.kind == "item"]
     listed = [_as_change(row) for row in amounts]
     summary = [_as_change(row) for row in changes.summary if row.kind == "item"]
@@ -101,12 +105,13 @@ def _compare(old: Offer, new: Offer, sent: Revision, *, has_remedies: bool) -> R
     changed_statements = [pair for pair in statements if pair.differing_cells()]
     changed_items = [pair for pair in items if pair.differing_cells() or pair.is_repriced]
     amounts = list(summary_rows(items, changed_items))
+    conditions = [pair for pair in condition_pairs(old, new) if pair.differing_cells()]
     contents = [pair for pair in service_content_pairs(old, new) if pair.differing_cells()]
     # A service includes the offer's machines and VMs, so page 1 need not repeat a change of those.
     repeats_other_rows = any(_is_machine_or_workload(pair) for pair in (*changed_statements, *changed_items))
     on_first_page = changed_statements if repeats_other_rows else [*changed_statements, *contents]
     opening = [pair.shortened(_MAX_SUMMARY_LENGTH) for pair in on_first_page]
-    changed_statements = [*changed_statements, *contents]
+    changed_statements = [*changed_statements, *contents, *conditions]
     details = [pair.shortened(MAX_SENTENCE_LENGTH).in_full() for pair in changed_statements]
     details += (pair.in_full() for pair in changed_items)
     if not hides_amounts and (rest := new.total_net - sent.total_net - sum(pair.net for pair in changed_items)):
@@ -119,7 +124,7 @@ def _compare(old: Offer, new: Offer, sent: Revision, *, has_remedies: bool) -> R
         sent_on=sent.date,
         sent_net=sent.total_net,
         sent_currency=sent.currency,
-        summary=(*(pair.in_brief() for pair in opening), *amounts),
+        summary=(*(pair.in_brief() for pair in opening), *condition_summary(conditions), *amounts),
         details=tuple(details),
         further_losses=() if old.design.is_rebuilt else tuple(_further_losses(old, new)),
         is_summary_complete=has_all_items and opening == changed_statements,

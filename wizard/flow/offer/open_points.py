@@ -126,18 +126,7 @@ def advice_notes(customer_offer: Offer) -> tuple[Text, ...]:
     ]
     notes = list(group_remarks_by_reason(remarks))
     notes += (finding.text for finding in customer_offer.sized.findings if finding.role == "check")
-    if customer_offer.mode != "tender":
-        notes += _count_deviations(customer_offer)
     return tuple(notes)
-
-
-def _count_deviations(offer: Offer) -> Iterator[Text]:
-    """Yield where the customer reads about the deviations from the standard, which Design lists."""
-    in_annex = sum(deviation.seller_only for deviation in offer.sized.deviations)
-    if in_offer := len(offer.sized.deviations) - in_annex:
-        yield Text("The offer tells the customer about {n:deviation|deviations} from the standard.", n=in_offer)
-    if in_annex:
-        yield Text("{n:deviation is|deviations are} named only in the technical annex.", n=in_annex)
 
 
 def _has_own_row(remark: Remark) -> bool:

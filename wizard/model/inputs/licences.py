@@ -14,6 +14,7 @@ CoreCount = Annotated[int, Field(ge=0, le=10_000_000)]
 
 
 Product = Literal["windows", "sql"]
+PRODUCT_NAMES: dict[Product, str] = {"windows": "Windows Server", "sql": "SQL Server"}
 LicenceMove = Literal["assumed", "yes", "no"]
 """Whether today's licences move with the VMs. ``assumed`` counts as ``yes``, but remains an open question."""
 

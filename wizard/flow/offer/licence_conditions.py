@@ -1,0 +1,76 @@
+"""The conditions under which today's Microsoft licences move to the offered servers."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import Final
+
+from wizard.model.inputs.licence_moves import licensed_today, open_licence_questions
+from wizard.model.inputs.licences import PRODUCT_NAMES, Product, product_of
+from wizard.model.labels.names import join_texts, join_with_and
+from wizard.model.results.licence_notes import transfer_note
+from wizard.model.sales.conditions import Condition, rounded_for_prose
+from wizard.model.sales.offer import Offer
+from wizard.model.values.text import Text
+
+LICENCES_KEY: Final = "licences"
+
+
+def licence_conditions(offer: Offer) -> Iterator[Condition]:
+    """Yield what the price assumes of the licences. Once the seller has answered, one sentence remains."""
+    design = offer.design
+    if design.licence_transfer is None or transfer_note(design) is None:
+        return
+    assumed = open_licence_questions(offer.project)
+    if not assumed:
+        moving = dict.fromkeys(product_of(licensed.software) for licensed in licensed_today(offer.project))
+        names = join_with_and([Text("{name}", name=PRODUCT_NAMES[product]) for product in moving])
+        statement = Text("The price assumes that your {products} licences move with the VMs.", products=names)
+        yield Condition(LICENCES_KEY, "licences", statement)
+        return
+    net = rounded_for_prose(design.licence_transfer.if_none_moves_net)
+    amount = Text(
+        "Buying all of them new would cost about {net:estimate} {currency} over {years:year|years}, plus CALs."
+    )
+    if "windows" not in assumed:
+        amount = Text("Buying all licences new would cost about {net:estimate} {currency} over {years:year|years}.")
+    yield Condition(
+        LICENCES_KEY,
+        "licences",
+        join_texts((_assumption(offer, product) for product in assumed), " "),
+        join_texts(_caveats(offer, assumed), " "),
+        amount.filled(net=net, currency=offer.currency, years=offer.years),
+        net,
+    )
+
+
+def _is_per_vm(offer: Offer) -> bool:
+    windows = offer.design.windows_licensing
+    return windows is None or windows.method == "per-vm"
+
+
+def _assumption(offer: Offer, product: Product) -> Text:
+    if product == "sql":
+        return Text("We assume SQL Server licences with Software Assurance, which can move.")
+    if _is_per_vm(offer):
+        return Text("We assume Windows Server licences per VM with Software Assurance.")
+    return Text("We assume that the Windows Server licences of today’s hosts move to the new servers.")
+
+
+def _caveats(offer: Offer, assumed: list[Product]) -> Iterator[Text]:
+    design = offer.design
+    assert design.licence_transfer is not None
+    if "windows" in assumed:
+        lacks_cores = any(line.part.startswith("windows") for line in design.licence_transfer.additional_lines)
+        if _is_per_vm(offer):
+            text = Text("Datacenter licences must instead cover all {n:core|cores}; OEM licences cannot move.")
+        elif lacks_cores:
+            text = Text(
+                "They do not suffice for the new servers, so this offer names the rest. OEM licences cannot move."
+            )
+        else:
+            text = Text("OEM licences cannot move.")
+        yield text.filled(n=offer.licensable_cores)
+    if not any(line.part.startswith("sql-") for line in design.licence_transfer.all_lines):
+        yield Text("SQL Server is not counted.")
+    yield Text("Have the count confirmed.")
