@@ -3,29 +3,49 @@
 ``RACKWRIGHT_EXAMPLES=200`` checks that many deals.
 """
 
+from decimal import Decimal
+
 import pytest
 
-from tests.support.deals import deal_of
+from tests.support.days import DAY
+from tests.support.deals import deal_of, with_budget
+from tests.support.documents import condition_laws
 from tests.support.documents import document_laws as laws
 from tests.support.documents.ordinary_deals import customer_offer, ordinary_deal
 from tests.support.documents.passages import customer_files
 from tests.support.documents.reading_round import write_deal
+from tests.support.features import HOST
 from tests.support.property_runs import example_count
 from wizard.documents.offer import failure_table, key_facts, scope, second_page, sizing
-from wizard.documents.workbook import sheets
+from wizard.documents.workbook import sheets, text_sheets
+from wizard.flow.export import revision_changes
+from wizard.flow.offer import conditions, licence_conditions
+from wizard.model.inputs.offer_terms import OfferCurrency
+from wizard.model.inputs.standard import Deviation
 from wizard.model.sales.offer import Offer
 from wizard.model.values.text import ENGLISH, Text
 from wizard.persistence.languages import language
 
 pytestmark = pytest.mark.slow
 
+FRANCS = OfferCurrency(code="CHF", rate=Decimal("0.94"), date=DAY)
+WINDOWS = {"workload__groups__0__software": ["windows-server"]}
+
 
 @pytest.mark.parametrize("seed", range(example_count(16)))
 def test_the_laws_hold_in_both_languages(seed):
     for code in ("en", "de"):
-        offer = customer_offer(ordinary_deal(seed, code))
+        deal = with_sales_terms(ordinary_deal(seed, code), seed)
+        offer = customer_offer(deal)
         files = customer_files(offer, language(code))
         assert [violation for law in laws.LAWS for violation in law(offer, language(code), files)] == []
+        assert [found for law in condition_laws.LAWS for found in law(deal, offer, language(code), files)] == []
+
+
+def with_sales_terms(deal, seed):
+    """Make some deals binding, and give others a package price or another currency."""
+    terms = ({}, {"mode": "binding"}, {}, {"package_price": True}, {}, {"currency": FRANCS}, {})
+    return deal.terms(**terms[seed % len(terms)])
 
 
 def promise_a_restore(monkeypatch):
@@ -38,7 +58,7 @@ def show_the_sellers_notes(monkeypatch):
 
 
 def repeat_the_prerequisites(monkeypatch):
-    monkeypatch.setattr(second_page, "before_order_section", second_page.prerequisite_blocks)
+    monkeypatch.setattr(second_page, "condition_blocks", second_page.prerequisite_blocks)
 
 
 def name_another_price(monkeypatch):
@@ -55,6 +75,7 @@ def count_other_vms_in_the_workbook(monkeypatch):
 
 def deny_the_data_loss(monkeypatch):
     monkeypatch.setattr(key_facts, "describe_lost_work", lambda minutes: Text("No saved data is lost."))
+    monkeypatch.setattr(failure_table, "_server_scenarios", lambda facts: [])
 
 
 def forget_the_manager(monkeypatch):
@@ -79,6 +100,51 @@ def test_each_law_notices_a_planted_fault(law, plant, monkeypatch):
     assert list(law(offer, ENGLISH, customer_files(offer, ENGLISH))) == []
     plant(monkeypatch)
     assert list(law(offer, ENGLISH, customer_files(offer, ENGLISH)))
+
+
+def hide_the_trade_offs(monkeypatch):
+    monkeypatch.setattr(conditions, "trade_off_conditions", lambda offer: [])
+
+
+def state_another_licence_cost(monkeypatch):
+    monkeypatch.setattr(licence_conditions, "rounded_for_prose", lambda net: Decimal(1000))
+
+
+def filter_the_workbook(monkeypatch):
+    monkeypatch.setattr(text_sheets, "condition_blocks", lambda source: [])
+
+
+def argue_against_the_offer(monkeypatch):
+    monkeypatch.setattr(Deviation, "fact", property(lambda deviation: deviation.text))
+
+
+def forget_the_changed_conditions(monkeypatch):
+    monkeypatch.setattr(revision_changes, "condition_pairs", lambda old, new: [])
+
+
+@pytest.mark.parametrize(
+    ("law", "plant"),
+    [
+        (condition_laws.every_trade_off_is_told, hide_the_trade_offs),
+        (condition_laws.the_licences_at_risk_are_told, state_another_licence_cost),
+        (condition_laws.every_file_has_the_same_conditions, filter_the_workbook),
+        (condition_laws.the_table_is_short_and_does_not_argue, argue_against_the_offer),
+        (condition_laws.a_revision_lists_each_changed_condition, forget_the_changed_conditions),
+    ],
+)
+def test_each_law_of_conditions_notices_a_planted_fault(law, plant, monkeypatch):
+    def violations():
+        # Offers are cached by their project, so each call needs its own.
+        deal = deal_of(60, title=f"{law.__name__} {len(runs)}", existing__servers=[HOST], **WINDOWS)
+        with_budget(deal, 88).fit().send().answer({"workload.groups.0.count": 62})
+        offer = customer_offer(deal)
+        return list(law(deal, offer, ENGLISH, customer_files(offer, ENGLISH)))
+
+    runs = []
+    runs.append(violations())
+    plant(monkeypatch)
+    runs.append(violations())
+    assert [bool(found) for found in runs] == [False, True]
 
 
 def test_a_reading_round_gets_every_file_of_a_deal(tmp_path):

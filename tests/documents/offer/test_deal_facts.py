@@ -151,7 +151,7 @@ def test_an_item_ends_only_its_own_exclusion(services, excluded, not_excluded):
 def test_the_risks_stand_before_the_next_step():
     blocks = offer_document(deal_of(8, backup__tape=True).offer, ENGLISH, edition="offer").blocks
     anchors = [block.anchor for block in blocks if hasattr(block, "anchor")]
-    assert anchors[anchors.index("findings") + 1] == "order"
+    assert anchors.index("mishaps") < anchors.index("findings") < anchors.index("provided") < anchors.index("order")
 
 
 def worse(before, after):
@@ -184,7 +184,7 @@ def test_an_off_site_copy_makes_nothing_worse_for_a_branch():
 
 def test_the_bill_does_not_call_a_second_server_behind_a_slow_link_missing():
     deal = deal_of(12, backup__offsite="one-way", backup__offsite_mbps=1)
-    assert "lacks a faster link for its off-site copy" in printed(deal, "bill")
+    assert "lacks an off-site copy" not in printed(deal, "bill")
     assert failures_of(deal)["Ransomware attack"].endswith("only once its link is faster.")
     findings = deal.answer({"backup.tape": True}).design.findings
     assert "The off-site copy protects you only once its link is faster." in [str(found.text) for found in findings]

@@ -103,9 +103,9 @@ def test_the_cores_last_as_their_exact_need_grows():
 
 
 def test_a_stretch_clusters_bill_has_the_risk_of_a_cut_and_the_ports_of_the_line():
-    last_page = pages_of(Deal(read_project(next(path for path in EXAMPLES if path.stem == "two-sites"))))[-1]
-    assert "If all routes between the sites are cut" in last_page
-    assert re.search(r"Ports of your site link .*?: \d × \d+ Gbit/s", last_page)
+    bill = " ".join(pages_of(Deal(read_project(next(path for path in EXAMPLES if path.stem == "two-sites")))))
+    assert "All routes between the" in bill
+    assert re.search(r"Ports of your site link .*?: \d × \d+ Gbit/s", bill)
 
 
 @pytest.mark.parametrize("answers", [{}, {"backup__target": "existing"}])

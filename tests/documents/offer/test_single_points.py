@@ -39,5 +39,5 @@ def test_the_advice_on_a_lone_card_agrees_with_the_drill(topology, restarts):
     failures = offer_with_drill_results(deal.offer).sized.failures
     (card,) = (failure for failure in failures if str(failure.title) == "One network card")
     assert card.state == ("returns" if restarts else "stops")
-    assert ("also carries Corosync, so its failure has the same effect as a node failure" in advice) is restarts
+    assert ("also carries the cluster heartbeat" in advice) is restarts
     assert ("until an administrator steps in" in advice) is not restarts

@@ -15,6 +15,7 @@ from wizard.flow.export.revisions import freeze_revision
 from wizard.flow.export.status import offer_state, with_revision_outcome
 from wizard.flow.offer.position_edits import change_terms
 from wizard.flow.offers import make_offer
+from wizard.model.sales.conditions import CONDITIONS_TITLE
 from wizard.model.values.faults import InputFault
 from wizard.model.values.text import ENGLISH
 
@@ -57,7 +58,7 @@ def test_renewal_is_the_next_revision_at_todays_price_validity(sent):  # noqa: F
     renewal = offer_on(sent, PRICES_EXPIRED, renew=True)
     assert (renewal.revision, renewal.date, all_prices_expired(renewal)) == ("B", PRICES_EXPIRED, True)
     assert (renewal.number, renewal.total_net) == (sent.revisions[0].number, sent.revisions[0].total_net)
-    assert [str(row.label) for row in renewal.revision_changes.summary] == ["Valid until"]
+    assert [str(row.label) for row in renewal.revision_changes.summary] == ["Valid until", str(CONDITIONS_TITLE)]
     renewed = freeze_revision(sent, renewal, ENGLISH)
     again = offer_on(renewed, PRICES_EXPIRED + timedelta(5))
     assert (again.revision, again.date, again.valid_until) == ("B", PRICES_EXPIRED, renewal.valid_until)

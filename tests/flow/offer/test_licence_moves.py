@@ -41,4 +41,4 @@ def test_licences_that_move_get_one_sentence_and_no_price(project):
     before, after = (" ".join(document_texts(offer_document(deal.offer, ENGLISH))) for deal in (assumed, answered))
     assert full_cost in before
     assert "if none" not in after
-    assert "licences can be transferred" in after
+    assert "licences move with the VMs" in after
