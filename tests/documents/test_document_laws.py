@@ -135,8 +135,8 @@ def forget_the_changed_conditions(monkeypatch):
 def test_each_law_of_conditions_notices_a_planted_fault(law, plant, monkeypatch):
     def violations():
         # Offers are cached by their project, so each call needs its own.
-        deal = deal_of(60, title=f"{law.__name__} {len(runs)}", existing__servers=[HOST], **WINDOWS)
-        with_budget(deal, 88).fit().send().answer({"workload.groups.0.count": 62})
+        deal = deal_of(60, title=f"{law.__name__} {len(runs)}", existing__servers=[{**HOST, "count": 3}], **WINDOWS)
+        with_budget(deal, 88).fit().send().answer({"workload.vcpus_per_core": 4})
         offer = customer_offer(deal)
         return list(law(deal, offer, ENGLISH, customer_files(offer, ENGLISH)))
 

@@ -31,7 +31,9 @@ def every_trade_off_is_told(deal, offer, language, files):
     for deviation in offer.design.deviations:
 
         def without(design, deviation=deviation):
-            return replace(design, deviations=tuple(other for other in design.deviations if other != deviation))
+            return replace(
+                design, deviations=tuple(other for other in design.deviations if other.text != deviation.text)
+            )
 
         # A warning in the same words takes the trade-off's place.
         if str(deviation.text) not in warnings and not _is_told(deal, language, without):
@@ -53,7 +55,7 @@ def the_licences_at_risk_are_told(deal, offer, language, files):
 
 def every_file_has_the_same_conditions(deal, offer, language, files):
     for name, passages in files.items():
-        text = " ".join(passage.text for passage in passages)
+        text = " ".join(f"{passage.label} {passage.text}" for passage in passages)
         yield from (f"{name} lacks “{row}”" for row in table_of(offer, language) if row not in text)
 
 

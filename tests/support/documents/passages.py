@@ -77,6 +77,8 @@ def _block_passages(blocks, section):
 
 def _row_passage(section, cells):
     label, *others = [cell for cell in cells if isinstance(cell, str) and cell] or [""]
+    if not others and not cells[0]:  # A further row of the label above it.
+        return Passage(section, "row", "", label)
     return Passage(section, "row", label, " | ".join(others))
 
 
