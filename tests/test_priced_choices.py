@@ -55,6 +55,7 @@ DEALS = {
     "own backup product": lambda: deal_of(8, backup__product="Veeam"),
     "running cluster": lambda: deal_of(30, "running short"),
     "imported": imported,
+    "budget and open licences": lambda: with_budget(imported(), 90),
 }
 EXPLORED = ("small-company-ha", "branch-office", "discount", "budget and fixed parts", "second revision")
 """``--explore`` takes thirty sizings, so only these deals include it."""
@@ -66,6 +67,11 @@ def applied(deal, choice):
     project = deal.edited(choice.project, is_plain=choice.view == "self-assessment")
     project = Project.model_validate_json(project_text(project))
     return make_offer(project, deal.sizer.size(project, DAY, offered_only=True), on=DAY, view="internal")
+
+
+def total_with_licences(offer):
+    design = offer.sized
+    return offer.total_net + (design.licences_to_buy_net if design.separate_licences else 0)
 
 
 def check_side_changes(words, before, after):
@@ -90,6 +96,8 @@ def test_every_priced_choice_gives_its_total(name):
     for choice in choices:
         after = applied(deal, choice)
         assert after.total_net == choice.total, choice[:2]
+        if choice.with_licences is not None:
+            assert total_with_licences(after) - total_with_licences(deal.offer) == choice.with_licences, choice[:2]
         if choice.change is not None:
             check_side_changes(str(choice.change.describe_side_changes()), deal.design, after.sized)
         # An option to meet the budget also fits the design again, so it is another click than the answer alone.

@@ -7,6 +7,7 @@ from typing import NamedTuple
 from tests.support.days import DAY
 from wizard.flow.availability.fields import with_product
 from wizard.flow.availability.options import price_segments, price_targets
+from wizard.flow.scenarios.assumption_choices import extra_cost_net, price_answers
 from wizard.flow.scenarios.branch_restart import price_branch_lines
 from wizard.flow.scenarios.budget_answer import answer_budget
 from wizard.flow.scenarios.budget_ways import find_ways_out
@@ -37,6 +38,8 @@ class Choice(NamedTuple):
     """The project after the click."""
     total: Decimal | None
     change: PricedChange | None = None
+    with_licences: Decimal | None = None
+    """The stated difference, if it includes the licences beside the total."""
 
 
 def _listed(view, changes):
@@ -122,6 +125,15 @@ def offer_choices(deal):
     return choices
 
 
+def assumption_choices(deal):
+    """Return the answers in Advice. Each states what it adds, including the licences beside the total."""
+    *_, prices = ({}, *price_answers(deal.pricer))
+    return [
+        Choice("assumptions", f"Answer: {key}", change.project, change.total_net, change, extra_cost_net(change))
+        for key, change in prices.items()
+    ]
+
+
 def self_assessment_choices(deal):
     selectable = assess_choices(deal.pricer.project, deal.assessment, deal.offer, deal.sizer.size)
     result = selectable.result
@@ -159,6 +171,7 @@ VIEWS = (
     budget_choices,
     design_choices,
     offer_choices,
+    assumption_choices,
     self_assessment_choices,
 )
 

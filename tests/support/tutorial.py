@@ -11,7 +11,6 @@ from wizard.cli import main
 from wizard.flow.guided.steps import new_project
 from wizard.flow.inventory.importing import read_inventory
 from wizard.flow.offer.grid import enter_in_row, grid_rows
-from wizard.flow.offer.open_questions import with_licence_answer
 from wizard.flow.offer.position_edits import change_terms
 from wizard.flow.offer.services import estimate_service_days, propose_services
 from wizard.flow.prices.supplier_quote import with_offer_margin
@@ -129,7 +128,5 @@ def completed(project, sizer, language):
     project = change_terms(
         with_answers(project, answers), vendor=vendor, address="Beispielstraße 5\n00000 Beispielstadt"
     )
-    return with_licence_answer(
-        project,
-        moves=True,
-    )
+    licences = {"licences.windows": "per-vm", "licences.windows_moves": "yes", "licences.sql_moves": "yes"}
+    return with_answers(project, licences)

@@ -7,8 +7,9 @@ from tests.support.documents.example_documents import document_texts
 from tests.support.estates import example_estate
 from tests.support.importers.imported_projects import draft_project
 from wizard.documents.offer.document import offer_document
-from wizard.flow.offer.open_questions import check_open_questions, with_licence_answer
+from wizard.flow.scenarios.assumption_choices import open_assumptions
 from wizard.flow.today.choices import with_proposals_accepted
+from wizard.model.inputs.answers import with_answers
 from wizard.model.values.text import ENGLISH
 
 
@@ -17,11 +18,22 @@ def project():
     return with_proposals_accepted(draft_project(example_estate()), ENGLISH)
 
 
+def with_licence_answer(project, *, moves):
+    answer = "yes" if moves else "no"
+    return with_answers(project, {"licences.windows_moves": answer, "licences.sql_moves": answer})
+
+
+def licence_questions(deal):
+    questions = [str(assumption.question) for assumption in open_assumptions(deal.offer)]
+    return [question for question in questions if "licen" in question]
+
+
 def test_an_open_question_prices_only_additional_cores(project):
     deal = Deal(project)
     assert deal.design.licences_to_buy_net < deal.design.licence_cost_net / 10
-    [question] = check_open_questions(deal.offer)
-    assert "licences of Windows Server and SQL Server move?" in str(question.text)
+    windows, sql = licence_questions(deal)
+    assert "Windows Server" in windows
+    assert "SQL Server" in sql
 
 
 @pytest.mark.parametrize("moves", [True, False])
@@ -31,7 +43,7 @@ def test_the_answer_changes_neither_the_hardware_nor_the_full_cost(project, move
     assert (answered.hardware, answered.design.licence_cost_net) == (assumed.hardware, assumed.design.licence_cost_net)
     expected = assumed.design.licences_to_buy_net if moves else assumed.design.licence_cost_net
     assert answered.design.licences_to_buy_net == expected
-    assert not list(check_open_questions(answered.offer))
+    assert not licence_questions(answered)
 
 
 def test_licences_that_move_get_one_sentence_and_no_price(project):

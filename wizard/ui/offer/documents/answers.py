@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable
 from typing import NamedTuple
 
-from PySide6.QtWidgets import QVBoxLayout, QWidget
+from PySide6.QtWidgets import QPushButton, QVBoxLayout, QWidget
 
 from wizard.model.inputs.project import Project
 from wizard.model.values.text import Text
@@ -29,7 +29,7 @@ def project_answer(session: Session, name: str, text: Text, change: Callable[[Pr
 
 
 class AnswerButtons(QWidget):
-    """The buttons stay while their texts do, so that they keep the focus."""
+    """The buttons stay while their texts do. If a text changes, its new button gets the focus back."""
 
     def __init__(self) -> None:
         super().__init__()
@@ -45,12 +45,16 @@ class AnswerButtons(QWidget):
         self.setVisible(bool(self._answers))
         if [answer.text for answer in self._answers.values()] == texts_before:
             return
+        focused = next((button.objectName() for button in self.findChildren(QPushButton) if button.hasFocus()), None)
         clear_layout(self._column)
         buttons = [create_button(localise(answer.text), name=name) for name, answer in self._answers.items()]
         for button in buttons:
             button.clicked.connect(self._apply)
         if buttons:
             self._column.addWidget(WrappingRow(buttons))
+        for button in buttons:
+            if button.objectName() == focused:
+                button.setFocus()
 
     def _apply(self) -> None:
         self._answers[self.sender().objectName()].apply()

@@ -1,0 +1,50 @@
+"""Advice asks about the open assumptions, and prices the answers only while it is shown."""
+
+import pytest
+from PySide6.QtWidgets import QPushButton
+
+from tests.support.deals import deal_of
+from tests.support.ui.at_offer import open_documents
+from tests.support.ui.person import Person
+from tests.support.ui.waiting import wait_while
+
+pytestmark = pytest.mark.slow
+
+
+def open_advice_row(person: Person, **answers):
+    person.session.open(deal_of(20, **answers).project, None)
+    person.wait()
+    advice = open_documents(person).card.advice
+    person.rest()
+    return advice
+
+
+def test_an_answer_is_priced_once_it_is_shown_and_is_one_undo_step(person: Person) -> None:
+    advice = open_advice_row(person)
+    pricer = advice.assumptions.pricer
+    assert (advice.fold.is_open, pricer.busy, pricer.prices) == (False, False, {})
+    before = person.session.project
+    person.click(advice.fold.button)
+    assert wait_while(lambda: pricer.busy)
+    person.rest()
+    stated = pricer.prices["growth-10"].total_net
+    button = person.found(QPushButton, "answer-growth-10")
+    assert button.text().startswith("10 % a year (")
+    person.click(button)
+    person.wait()
+    assert person.session.project.workload.growth_percent_per_year == 10
+    assert person.session.assessment.offer_total_net == stated
+    assert "workload grow" not in person.words(advice)
+    assert person.focus().objectName() == "answer-vcpus-4"
+    person.press("Ctrl+Z")
+    assert person.session.project == before
+
+
+def test_costly_licences_unfold_advice_once(person: Person) -> None:
+    advice = open_advice_row(person, existing__hypervisor="vmware", workload__groups__0__software=["windows-server"])
+    assert advice.fold.is_open
+    assert not advice.points
+    person.click(advice.fold.button)
+    person.fill("customer.name", "Sample Works")
+    person.wait()
+    assert not advice.fold.is_open
