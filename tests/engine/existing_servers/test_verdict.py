@@ -6,6 +6,7 @@ from fnmatch import fnmatchcase
 
 import pytest
 
+from tests.support.engine.cabled_projects import design_of, reused_servers
 from tests.support.engine.owned import (
     assess_with_servers,
     existing_assessment,
@@ -235,11 +236,6 @@ FINDING_CASES = [
     ("The storage is unknown*3.9 TiB*", [BARE], vm_group()),
     ("The network ports are unknown*2 × 10 Gbit/s.", [existing_server(ports=[])], vm_group()),
     ("Corosync shares its ports with another network*", [existing_server()], vm_group()),
-    (
-        "A server has 4 ports where a new one would have 5*",
-        [existing_server(ports=[{"count": 2, "gbps": 25}, {"count": 2, "gbps": 1}])],
-        vm_group(),
-    ),
     ("It is not known whether the storage delivers 400 *", [BARE], vm_group(iops=10)),
     ("Drives of unspecified type*", [existing_server(drives=flash_drives(kind=None))], vm_group()),
     (
@@ -283,6 +279,11 @@ def test_missing_information_is_reported_only_when_missing():
     # A node that is pinned to another size does not get the drives of the others.
     pinned = existing_assessment([existing_server()], vm_group(50), there=PROXMOX, preferences={"nodes_per_site": 4})
     all_texts += [str(finding.text) for finding in pinned.extension.findings]
+    # Without a free slot, the VMs share the paths to the storage, and fast ports need copper modules.
+    storage = [{"kind": "iscsi", "usable": "20 TiB", "redundant": True}]
+    switches = {"switch_gbps": 10, "switch_connector": "RJ45"}
+    full = reused_servers({25: 2, 1: 2}, slots=0, has_drives=False, storage=storage, **switches)
+    all_texts += [str(finding.text) for finding in design_of(full).findings]
     for sentence, servers, guests in FINDING_CASES:
         texts = [
             str(finding.text) for finding in existing_assessment(servers, guests, there=PROXMOX).extension.findings

@@ -105,10 +105,9 @@ def test_the_last_port_is_listed_with_its_own_speed():
 
 @pytest.mark.parametrize(("ports", "shares"), [(((2, 25),), True), (TWO_FAST_PORTS, False)])
 def test_the_warning_and_the_table_agree_on_the_corosync_port(ports, shares):
-    deal = reused(ports, count=4)
-    (warning,) = corosync_warnings(deal)
+    deal = reused(ports, count=4, free_pcie_slots=0)
     assert (ports_of(deal, "corosync").count == 0) == shares
-    assert warning.startswith("Corosync shares its ports") == shares
+    assert bool(corosync_warnings(deal)) == shares
 
 
 def test_corosync_gets_the_spare_port_of_an_added_card():
