@@ -5,6 +5,7 @@ from dataclasses import replace
 import pytest
 
 from tests.support.deals import deal_of
+from tests.support.documents.condition_laws import table_of
 from wizard.documents.blocks import Paragraph, Table
 from wizard.documents.offer.document import offer_source
 from wizard.documents.offer.prerequisites import prerequisite_blocks
@@ -73,7 +74,11 @@ def test_new_servers_need_no_ports_of_existing_ones():
     ],
 )
 def test_an_open_connector_is_stated_as_an_assumption(answers, count):
-    assert provided(deal_of(20, **answers)).count(ASSUMED_CONNECTOR) == count
+    deal = deal_of(20, **answers)
+    assert ["10 Gbit/s SFP+ on your switches" in row for row in table_of(deal.offer, ENGLISH)].count(True) == count
+    assert ASSUMED_CONNECTOR not in provided(deal)
+    # A bid has no assumptions among its conditions.
+    assert provided(deal.terms(mode="tender")).count(ASSUMED_CONNECTOR) == count
 
 
 def test_copper_uplinks_count_their_modules():

@@ -58,6 +58,7 @@ def earlier_draft(path):
 @pytest.mark.parametrize("path", ["d8acc59a/introduction.rackwright", "f94c7046/sent.rackwright"])
 def test_an_earlier_introduction_holds_while_its_deal_is_unchanged(path, monkeypatch):
     monkeypatch.setattr(key_facts_module, "KeyFact", None)  # No wording of page 1 may take part.
+    monkeypatch.setattr("wizard.documents.offer.limits.site_fact_kinds", lambda offer: set())
     deal = earlier_draft(path)
     assert deal.offer.draft
     assert deal.offer.introduction == deal.project.offer.introduction.text
@@ -75,6 +76,7 @@ def test_an_earlier_introduction_holds_while_its_deal_is_unchanged(path, monkeyp
 )
 def test_an_introduction_follows_the_values_of_the_facts(change, subject, monkeypatch):
     monkeypatch.setattr(key_facts_module, "KeyFact", None)
+    monkeypatch.setattr("wizard.documents.offer.limits.site_fact_kinds", lambda offer: set())
     deal = deal_of(8)
     own = introduction_for(deal.offer, "Welcome")
     assert deal.terms(introduction=own).offer.introduction == "Welcome"

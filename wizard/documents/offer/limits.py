@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 from typing import Final
 
 from wizard.documents.offer.failure_table import describe_site_cuts, failure_scenarios
-from wizard.documents.offer.key_facts import key_facts
+from wizard.documents.offer.key_facts import site_fact_kinds
 from wizard.model.results.findings import Finding
 from wizard.model.sales.conditions import Condition
 from wizard.model.sales.offer import Offer
@@ -64,7 +64,7 @@ def _limit(finding: Finding, text: Text) -> Condition:
 def _findings_in_key_facts(offer: Offer) -> list[Finding]:
     if offer.self_assessment or not offer_facts(offer).has_nodes:  # A self-assessment has no key facts.
         return []
-    keys = {_KEYS_OF_SITE_FACTS.get(fact.kind) for fact in key_facts(offer) if fact.subject == "site"}
+    keys = {_KEYS_OF_SITE_FACTS.get(kind) for kind in site_fact_kinds(offer)}
     return [finding for finding in offer.findings if all(cause.key in keys for cause in finding.causes)]
 
 
