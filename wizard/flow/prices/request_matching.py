@@ -96,8 +96,10 @@ def match_request(offer: Offer, request: ReturnedRequest) -> RequestMatch:
     rows = grid_rows(offer)
     asked = _asked_rows(offer, request.language)
     blocks = _asked_blocks(offer, rows, asked)
-    earlier = _asked_rows(with_earlier_names(offer), request.language)
-    new_names = {_name(old): _name(new) for old, new in zip(earlier, asked, strict=True)}
+    new_names: dict[str, str] = {}
+    for earlier in with_earlier_names(offer):
+        old_rows = _asked_rows(earlier, request.language)
+        new_names |= {_name(old): _name(new) for old, new in zip(old_rows, asked, strict=True)}
     returned = [replace(item, name=new_names.get(item.name, item.name)) for item in request.items]
     file_blocks = _file_blocks(returned, {block.items[0].name for block in blocks if block.server is not None})
 
