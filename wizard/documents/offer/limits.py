@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from typing import Final
 
-from wizard.documents.offer.failure_table import describe_site_cuts, failure_scenarios
+from wizard.documents.offer.failure_table import OFFSITE_RULES, FailureScenario, describe_site_cuts, failure_scenarios
 from wizard.documents.offer.key_facts import site_fact_kinds
 from wizard.model.results.findings import Finding
 from wizard.model.sales.conditions import Condition
@@ -45,9 +45,12 @@ def _limits(offer: Offer, *, for_seller: bool) -> Iterator[Condition]:
     findings = [found for found in offer.findings if found.matters_before_ordering and found.seller_only == for_seller]
     if findings:
         in_key_facts = _findings_in_key_facts(offer)
-        stated_rules = _rules_in_failure_table(offer)
+        scenarios = list(failure_scenarios(offer)) if has_failure_table(offer) else []
+        stated_rules = _stated_rules(offer, scenarios)
+        sentences = {str(text) for scenario in scenarios for text in scenario.consequences}
         for finding in findings:
-            if finding not in in_key_facts and finding.rule not in _RULES_OF_PAGE_ONE:
+            is_repeated = finding in in_key_facts or str(finding.text) in sentences
+            if not is_repeated and finding.rule not in _RULES_OF_PAGE_ONE:
                 yield from (_limit(part, part.text) for part in _unstated_parts(finding, stated_rules))
     for acceptance in offer.accepted:
         warning = acceptance.finding
@@ -68,11 +71,13 @@ def _findings_in_key_facts(offer: Offer) -> list[Finding]:
     return [finding for finding in offer.findings if all(cause.key in keys for cause in finding.causes)]
 
 
-def _rules_in_failure_table(offer: Offer) -> set[str]:
-    """Return the rules of the limits that the table of failures states in plain language."""
-    if not has_failure_table(offer):
+def _stated_rules(offer: Offer, scenarios: Sequence[FailureScenario]) -> set[str]:
+    """Return the rules of the limits that the table of failures or a warning states in plain language."""
+    if not scenarios:
         return set()
-    rules = {rule for scenario in failure_scenarios(offer) for rule in scenario.rules}
+    rules = {rule for scenario in scenarios for rule in scenario.rules}
+    if any(finding.level is Level.WARNING and finding.rule in OFFSITE_RULES for finding in offer.findings):
+        rules.update(OFFSITE_RULES)
     # The drill fails a card as all of its links.
     if any(failure.is_single_point and failure.what.startswith("link") for failure in offer.sized.failures):
         rules.add("network.production_links")

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 
 from wizard.documents.offer.conditions import conditions_of
+from wizard.flow.export.printed_facts import NOT_STATED
 from wizard.flow.export.printed_rows import Cell, PrintedRow, PrintedRows, RowPair, paired_rows
 from wizard.model.labels.names import join_texts
 from wizard.model.sales.conditions import CONDITIONS_TITLE, KEPT_KEY, SAVING_KEY, SUBJECT_LABELS, Condition
@@ -46,8 +47,6 @@ def _rows(conditions: Iterable[Condition]) -> PrintedRows:
         texts.setdefault(condition.key, []).append(text)
         labels[condition.key] = SUBJECT_LABELS[condition.subject]
     return {
-        key: PrintedRow(
-            "scope", labels[key], {"value": Cell(join_texts(sentences, " "))}, if_missing=Text("Does not apply")
-        )
+        key: PrintedRow("scope", labels[key], {"value": Cell(join_texts(sentences, " "))}, if_missing=NOT_STATED)
         for key, sentences in texts.items()
     }

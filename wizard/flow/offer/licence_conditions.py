@@ -7,7 +7,7 @@ from typing import Final
 
 from wizard.model.inputs.licence_moves import licensed_today, open_licence_questions
 from wizard.model.inputs.licences import PRODUCT_NAMES, Product, product_of
-from wizard.model.labels.names import join_texts, join_with_and
+from wizard.model.labels.names import join_texts
 from wizard.model.results.licence_notes import transfer_note
 from wizard.model.sales.conditions import Condition, rounded_for_prose
 from wizard.model.sales.offer import Offer
@@ -17,16 +17,15 @@ LICENCES_KEY: Final = "licences"
 
 
 def licence_conditions(offer: Offer) -> Iterator[Condition]:
-    """Yield what the price assumes of the licences. Once the seller has answered, one sentence remains."""
+    """Yield what the price assumes of the licences. Of an answered product, one sentence remains."""
     design = offer.design
     if design.licence_transfer is None or transfer_note(design) is None:
         return
     assumed = open_licence_questions(offer.project)
+    moving = dict.fromkeys(product_of(licensed.software) for licensed in licensed_today(offer.project))
+    statements = [_assumption(offer, product) if product in assumed else _answer(offer, product) for product in moving]
     if not assumed:
-        moving = dict.fromkeys(product_of(licensed.software) for licensed in licensed_today(offer.project))
-        names = join_with_and([Text("{name}", name=PRODUCT_NAMES[product]) for product in moving])
-        statement = Text("The price assumes that your {products} licences move with the VMs.", products=names)
-        yield Condition(LICENCES_KEY, "licences", statement)
+        yield Condition(LICENCES_KEY, "licences", join_texts(statements, " "))
         return
     net = rounded_for_prose(design.licence_transfer.if_none_moves_net)
     amount = Text(
@@ -37,7 +36,7 @@ def licence_conditions(offer: Offer) -> Iterator[Condition]:
     yield Condition(
         LICENCES_KEY,
         "licences",
-        join_texts((_assumption(offer, product) for product in assumed), " "),
+        join_texts(statements, " "),
         join_texts(_caveats(offer, assumed), " "),
         amount.filled(net=net, currency=offer.currency, years=offer.years),
         net,
@@ -55,6 +54,15 @@ def _assumption(offer: Offer, product: Product) -> Text:
     if _is_per_vm(offer):
         return Text("We assume Windows Server licences per VM with Software Assurance.")
     return Text("We assume that the Windows Server licences of today’s hosts move to the new servers.")
+
+
+def _answer(offer: Offer, product: Product) -> Text:
+    if product == "windows" and not _is_per_vm(offer):
+        return Text(
+            "The price assumes that Windows Server Datacenter licences for all cores of today’s hosts move with the "
+            "VMs, which OEM licences cannot."
+        )
+    return Text("The price assumes that your {products} licences move with the VMs.", products=PRODUCT_NAMES[product])
 
 
 def _caveats(offer: Offer, assumed: list[Product]) -> Iterator[Text]:

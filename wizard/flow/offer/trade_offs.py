@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from typing import Final
 
 from wizard.model.inputs.standard import Deviation
 from wizard.model.labels.names import abbreviate_names
@@ -12,13 +13,17 @@ from wizard.model.results.design_names import cluster_label
 from wizard.model.sales.conditions import KEPT_KEY, SAVING_KEY, Condition, rounded_for_prose
 from wizard.model.sales.lost_prices import has_entered_prices
 from wizard.model.sales.offer import Offer
+from wizard.model.stored.sent_result import sent_result
 from wizard.model.values.text import Text
+
+_DATA_LOSS_KEY: Final = "trade-off/data-loss"
+_BACKUP_COPY_KEY: Final = "trade-off/backup-copy"
 
 
 def trade_off_conditions(offer: Offer) -> list[Condition]:
     """Return the trade-offs of the whole design, then those of each site, and then what they save."""
     design = offer.design
-    facts = list(_trade_offs_without_rule(design))
+    facts = list(_trade_offs_without_rule(offer))
     for deviation in sorted(design.deviations, key=_widest_first):
         clusters = "+".join(design.per_site[index].key for index in deviation.sites)
         key = f"trade-off/{deviation.rule}/{clusters}".rstrip("/")
@@ -32,12 +37,20 @@ def _widest_first(deviation: Deviation) -> tuple[bool, int, tuple[int, ...]]:
     return bool(deviation.sites), -len(deviation.sites), deviation.sites
 
 
-def _trade_offs_without_rule(design: Design) -> Iterator[Condition]:
-    if design.replicates_for_budget:
+def _trade_offs_without_rule(offer: Offer) -> Iterator[Condition]:
+    """Yield the loss of data and the missing copy. Sent hardware no longer records them, but its revision does."""
+    design = offer.design
+    revisions = offer.project.revisions
+    sent = sent_result(revisions[-1]) if revisions else None
+    sent_keys = {condition.key for condition in sent.conditions or ()} if sent is not None else set()
+    still_loses_data = _DATA_LOSS_KEY in sent_keys and bool(design.configuration.replicated_clusters)
+    if design.replicates_for_budget or still_loses_data:
         text = Text("We have chosen replication, which means {loss}.", loss=describe_data_loss(design))
-        yield Condition("trade-off/data-loss", "trade-offs", text)
-    if design.backup_copy == "dropped":
-        yield Condition("trade-off/backup-copy", "trade-offs", Text("The second site has no copy of the backups."))
+        yield Condition(_DATA_LOSS_KEY, "trade-offs", text)
+    backup = design.configuration.backup
+    has_one_location = backup is not None and backup.locations == 1 and offer.project.has_recovery_site
+    if design.backup_copy == "dropped" or (_BACKUP_COPY_KEY in sent_keys and has_one_location):
+        yield Condition(_BACKUP_COPY_KEY, "trade-offs", Text("The second site has no copy of the backups."))
 
 
 def _place_of(deviation: Deviation, design: Design) -> Text | None:

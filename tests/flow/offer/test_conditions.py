@@ -1,0 +1,55 @@
+"""What an offer's price is based on, after answers and in later revisions."""
+
+import pytest
+
+from tests.support.deals import deal_of
+from tests.support.documents.condition_laws import table_of
+from tests.support.documents.example_documents import document_texts
+from tests.support.features import HOST
+from wizard.documents.offer.document import offer_document
+from wizard.model.values.text import ENGLISH
+
+pytestmark = pytest.mark.slow
+
+
+def keys_of(deal):
+    return {condition.key for condition in deal.offer.conditions}
+
+
+def test_an_answer_ends_its_assumption():
+    deal = deal_of(30)
+    assert {"workload/growth", "backup/retention", "network"} <= keys_of(deal)
+    switches = {"existing.switch_gbps": 10, "existing.switch_connector": "SFP+"}
+    deal.answer({"workload.growth_percent_per_year": 0, "backup.keep": {"daily": 7}, **switches})
+    assert keys_of(deal).isdisjoint({"workload/growth", "backup/retention", "network"})
+
+
+def test_a_bid_gets_no_assumption_of_ours():
+    conditions = deal_of(30).terms(mode="tender").offer.conditions
+    assert {condition.subject for condition in conditions} == {"limits"}
+
+
+def test_rented_space_depends_on_the_compression():
+    assert "backup/compression" not in keys_of(deal_of(2))
+    assert {"backup/compression", "backup/rent"} <= keys_of(deal_of(2, backup__offsite="hosted"))
+
+
+def test_an_answered_product_keeps_its_sentence_beside_an_open_one():
+    software = ["windows-server", "sql-server-standard"]
+    deal = deal_of(30, existing__servers=[{**HOST, "count": 3}], workload__groups__0__software=software)
+    deal.answer({"licences.windows_moves": "yes", "licences.windows": "per-host"})
+    licences, *_ = table_of(deal.offer, ENGLISH)
+    assert all(words in licences for words in ("Datacenter", "OEM", "We assume SQL Server"))
+
+
+def test_a_revision_on_the_sent_backup_still_names_its_missing_copy():
+    deal = deal_of(6, "standby", availability__rpo_minutes=15, availability__site_rpo_minutes=30)
+    deal.answer({"budget.net": int(deal.total) - 8_000})
+    assert "trade-off/backup-copy" in keys_of(deal)
+    deal.send().answer({"workload.groups.0.count": 7})
+    assert (deal.hardware.backup.locations, "trade-off/backup-copy" in keys_of(deal)) == (1, True)
+
+
+def test_the_bill_states_the_terms_that_raise_the_price():
+    offer = deal_of(8).terms(freight="extra").offer
+    assert "Freight is extra." in " ".join(document_texts(offer_document(offer, ENGLISH, edition="bill")))
