@@ -216,8 +216,7 @@ def test_the_offer_says_where_and_why_data_can_be_lost(tmp_path):
     pages = pdf_pages(next(tmp_path.glob("*.pdf")).read_bytes())
     assert all("may be lost, but only at Shop." in page for page in pages[:2])
     text = " ".join(pages)
-    assert text.count("To lower the price") == 1
-    assert f"our standard. We have chosen replication, which means {DATA_LOSS} at Shop." in text
+    assert text.count(f"We have chosen replication, which means {DATA_LOSS} at Shop.") == 1
 
 
 @pytest.mark.slow

@@ -261,7 +261,9 @@ def test_the_handover_of_a_sent_offer_follows_the_current_vms(names):
 
 @each(PROJECTS[1::2])
 def test_the_first_pages_show_every_server_and_a_schedule(names):
-    project = with_answer(project_with(*names), "offer.positions", [{"id": "m", "text": "Migration", "unit_net": 900}])
+    project = with_answer(
+        project_with(*names), "offer.positions", [{"id": "migration", "text": "Move", "unit_net": 900}]
+    )
     offer = make_offer(project, assessment_of(*names), on=DAY)
     shown = sum(cluster.source.count * len(cluster.nodes) for cluster in read_clusters(offer.design, {}))
     assert shown == offer.design.node_count

@@ -60,7 +60,8 @@ def test_services_resolve_the_conversion_warning_of_a_result_without_keys():
     assert not any(finding.key for finding in findings)
     assert sum(finding.is_resolved_by_services for finding in findings) == 1
     sent, reopened = stored_states(path)
-    assert sent["exclusions"] == reopened["exclusions"]
+    # The draft's custom service is not marked, so it no longer stands for the conversion.
+    assert (sent["exclusions"], reopened["exclusions"]) == (0, 1)
     # The revision keeps the bond that it was sent with. A draft does not presume MLAG of the customer's switches.
     assert (sent["networks"][0], reopened["networks"][0]) == ("lacp", "lan-bond")
 

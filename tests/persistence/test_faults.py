@@ -52,7 +52,7 @@ INVALID_SIZE = 'is not a valid size: use a number and a unit, such as "16 GiB" o
             [
                 'existing.xyz: unknown; expected one of "servers", "configuration", '
                 '"storage", "datastores", "quorum_host", '
-                '"qdevice_on_storage", "ups", "switch_gbps", '
+                '"qdevice_on_storage", "ups", "switch_gbps", "switch_connector", '
                 '"keep_nodes", "way", "retire", "hypervisor", "topology", "version", "subscription", "replication", '
                 '"ceph_pools", "storage_used", "storage_fill_percent"; a newer version may support it'
             ],

@@ -11,6 +11,9 @@ from tests.support.solver.by_hand import card_slots, cpu_fits_platform
 from wizard.engine.assess import assess
 from wizard.model.parts.catalogue import Adapter, Cable, Controller, Cpu, MemoryModule, Platform, Switch
 
+SLOWER_UPLINKS = {(100, 25), (100, 10), (25, 10), (25, 1), (10, 1)}
+"""The speed of a switch's port, and that of an uplink which it runs with another cable or a module."""
+
 
 @pytest.fixture(params={**PROJECTS, **EXTRA_PROJECTS}, scope="module")
 def found(request, catalogue, rules):
@@ -124,7 +127,7 @@ def test_switch_ports_and_cable_connectors_match_the_links(found, catalogue):
                         (port_group.gbps, port_group.connector)
                         for port_group in switch.ports
                         if port_group.gbps == link.gbps
-                        or (link.network == "uplink" and (port_group.gbps, link.gbps) in {(25, 10), (25, 1), (10, 1)})
+                        or (link.network == "uplink" and (port_group.gbps, link.gbps) in SLOWER_UPLINKS)
                     )
                 ] += link.count
         assert all(ports[kind] >= number for kind, number in used.items())

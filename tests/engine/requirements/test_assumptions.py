@@ -343,7 +343,8 @@ CASES = [
     ),
     (
         "existing.switch_gbps",
-        "The existing switches have enough free 10 Gbit/s ports and operate as a pair.",
+        "The existing switches have enough free 10 Gbit/s ports and operate as a pair. We assume SFP+ ports; RJ45 "
+        "ports need other cards and cables.",
         with_existing(switch_gbps=10),
         with_existing(switch_gbps=25),
     ),

@@ -173,7 +173,9 @@ def test_a_revision_of_an_earlier_release_and_its_successor_keep_the_sent_number
     assert as_sent.total_net == revision.total_net
     successor = offer_for(with_next_revision(project, "same-hardware"), LATER)
     if revision.result:  # these revisions have locations and estimates
-        assert expected.items() <= {line.position: line.key for line in successor.lines}.items()
+        # A standby cluster's witness now stands at the standby site, and so in another section.
+        staying = {number: key for number, key in expected.items() if not key.startswith("quorum/")}
+        assert staying.items() <= {line.position: line.key for line in successor.lines}.items()
         return
     assert expected.items() <= {line.position: base_key(line.key) for line in successor.lines}.items()
     assert not any(line.is_estimate for line in successor.lines)

@@ -150,7 +150,7 @@ def test_a_price_of_0_5_keeps_its_model_without_stored_hardware():
 
 @pytest.mark.slow
 def test_only_the_priced_cluster_of_a_fleet_keeps_its_model():
-    deal = deal_of(45, "branch").type_server_price(30_000)
+    deal = deal_of(45, "branch", rules={"kept.surcharge": 1}).type_server_price(30_000)
     priced = model_of(deal)
     deal.answer({"workload.groups.0.count": 10, "workload.groups.1.count": 3})
     assert [cluster.groups[0].chassis_id == priced for cluster in deal.hardware.clusters] == [True, False]

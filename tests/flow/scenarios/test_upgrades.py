@@ -172,7 +172,8 @@ def test_servers_that_stay_get_an_equal_node(change):
 @pytest.mark.slow
 @pytest.mark.parametrize("state", ["automatic", "by hand"])
 def test_a_second_card_changes_nothing_else_and_stays(state):
-    deal = STATES[state](deal_of(60, existing__switch_gbps=10, existing__storage=[FIBRE_CHANNEL]))
+    copper = {"existing__switch_gbps": 10, "existing__switch_connector": "RJ45"}
+    deal = STATES[state](deal_of(60, existing__storage=[FIBRE_CHANNEL], **copper))
     servers = deal.design.cluster_nodes[0]
     assert any(finding.key.endswith("/one-card") for finding in deal.design.findings)
     deal.include("cards").answer({"workload.groups.0.count": 59})
