@@ -142,8 +142,15 @@ def _fill(bands: Sequence[_Band], spacing: Spacing, limit: float, *, keeps_table
             slide.append(band)
         else:
             waiting.append(band)
+            if _is_small_print(band) and len(slide) > 1:  # It takes along what it annotates.
+                waiting.append(slide.pop())
             slides.append([slide.pop()] if isinstance(slide[-1].only_content, Heading) else [])
     return slides
+
+
+def _is_small_print(band: _Band) -> bool:
+    content = band.only_content
+    return isinstance(content, Paragraph) and content.style == "small"
 
 
 def _split_table(band: _Band, room: float, *, is_first: bool) -> tuple[_Band, _Band] | None:
