@@ -15,6 +15,7 @@ from PySide6.QtWidgets import QApplication
 from tests.support import tutorial
 from tests.support.deals import Deal
 from tests.support.documents import sample
+from tests.support.documents.reading import pdf_pages
 from tests.support.ui.guide_pictures import GUIDE_PICTURES_FOLDER, guide_pictures
 from wizard.assets import AssetKind, asset_folder
 from wizard.flow.export.preparing import build_full_offer
@@ -22,6 +23,7 @@ from wizard.flow.export.revisions import freeze_revision
 from wizard.flow.quoting import Paper, file_content
 from wizard.flow.self_assessment.result import with_self_assessment
 from wizard.flow.sizing import bundled_sizer
+from wizard.model.values.text import Text
 from wizard.persistence.languages import language
 from wizard.ui.theme import Theme
 
@@ -55,7 +57,9 @@ def _save_documents(code: str) -> None:
     typed = build_full_offer(deal.project, deal.complete, deal.sizer.size, on=sample.DAY)
     bill = file_content(typed, "pdf", locale, paper=Paper(edition="bill"))
     _save_page(content, 0, f"page-1-{code}.png")
-    for index, name in enumerate(("bill", "bill-sizing", "bill-parts")):
+    heading = Text("From raw to usable storage").render(locale)
+    sizing = next(index for index, page_text in enumerate(pdf_pages(bill)) if heading in page_text)
+    for index, name in ((0, "bill"), (1, "bill-parts"), (sizing, "bill-sizing")):
         _save_page(bill, index, f"{name}-{code}.png")
     if code == "en":
         for edition, kind in (
