@@ -60,9 +60,11 @@ def test_a_third_card_in_two_pcie_slots_says_ocp_in_every_file_of_an_earlier_dra
         assert "1 per server in OCP 3.0 form" in " ".join(pages_of(deal, edition))
         assert b"1 per server in OCP 3.0 form" in file_of(deal, "csv", edition)
     assert f'"ocp_quantity": {nodes}'.encode() in file_of(deal, "json")
-    (row,) = (row for row in workbook_of(deal)["Order list"].values if "of these in OCP" in str(row[4]))
-    assert f"{nodes} of these" in row[4]
-    assert not row[10]
+    rows = list(workbook_of(deal)["Order list"].values)
+    (ocp,) = (row for row in rows if "OCP 3.0 form" in str(row[4]))
+    (pcie,) = (row for row in rows if "PCIe form" in str(row[4]))
+    assert ocp[3] == pcie[3]
+    assert not ocp[10]
     assert b"OCP 3.0 form" not in file_of(deal_of(5), "csv")
 
 

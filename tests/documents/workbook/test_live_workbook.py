@@ -13,7 +13,8 @@ import pytest
 
 from tests.support.days import DAY
 from tests.support.documents.once import workbook
-from tests.support.documents.workbooks import D, EditedWorkbook, resolve_defined_name, round_to_cents
+from tests.support.documents.totals import TOTAL_CELL_NAMES, offer_totals
+from tests.support.documents.workbooks import D, EditedWorkbook, insert_row, resolve_defined_name, round_to_cents
 from tests.support.examples import EXAMPLES, assess_example
 from wizard.engine.calculation.formula import compile_formula
 from wizard.flow.offer import position_edits
@@ -84,6 +85,31 @@ def test_a_quantity_changes_bill_summary_options_and_costs(tmp_path: Path) -> No
         EditedWorkbook(workbook(offer, ENGLISH), edit, tmp_path),
         build_offer(position_edits.change_position(project, line, quantity=twice)),
     )
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("below", ["Item", "the last item"])
+def test_an_inserted_row_counts_with_the_offers_discount_and_tax_rate(below: str, tmp_path: Path) -> None:
+    project, _ = detailed_project()
+    offer = build_offer(project)
+    work = next(line for line in offer.lines if line.own and line.kind == "normal")
+
+    def edit(book: openpyxl.Workbook) -> None:
+        row = find_row(book, "Bill", "Item") + 1 if below == "Item" else find_row(book, "Bill", "Total")
+        insert_row(book, "Bill", row)
+        bill = book["Bill"]
+        for column, value in {"C": "Freight", "E": 2, "I": 2300, "J": f"=E{row}*I{row}"}.items():
+            bill[f"{column}{row}"] = value
+        bill[f"E{find_row(book, 'Bill', work.position)}"] = 4
+        bill[f"I{find_row(book, 'Bill', work.position)}"] = 900
+
+    edited = EditedWorkbook(workbook(offer, ENGLISH), edit, tmp_path)
+    project = position_edits.change_position(project, work, quantity=D(4), unit_net=D(900))
+    expected = build_offer(position_edits.add_position(project, "Freight", unit_net=D(2300), quantity=D(2)))
+    assert tuple(edited.named(name) for name in TOTAL_CELL_NAMES) == offer_totals(expected)
+    assert edited.label("Summary", "One-off, net") == expected.once_net
+    assert "lacks the rows" in edited.values["Order list"]["I2"]
+    assert "lacks the rows" not in edited.before["Order list"].get("I2", "")
 
 
 @pytest.mark.slow

@@ -21,7 +21,7 @@ from tests.support.examples import EXAMPLES, assess_example
 from tests.support.features import SIZER, project_data, project_with
 from wizard.documents.bill_files import bill_csv, bill_json, bill_source
 from wizard.documents.line_layouts import lines_csv
-from wizard.documents.offer.bill import block_title, section_title
+from wizard.documents.offer.bill import block_title, items_table, section_title
 from wizard.documents.workbook.partner_template import fill_template
 from wizard.flow.export.revisions import freeze_revision
 from wizard.flow.offer import position_edits
@@ -31,7 +31,11 @@ from wizard.model.sales.bill_sections import bill_sections
 from wizard.model.values.text import ENGLISH
 
 D = Decimal
-WARNING_CELLS = (("Bill", "E2"), ("Summary", "A2"), ("Capacity", "A2"))
+WARNING_CELLS = (
+    ("Bill", "E2"),
+    ("Order list", "G1"),
+    *((name, "A2") for name in ("Summary", "Sizing", "Prerequisites", "Capacity", "Network")),
+)
 
 
 def two_sites():
@@ -93,7 +97,10 @@ class Sheets(FormulaEvaluator):
         cells = self.held("Order list")
         rows = [cell[1:] for cell, value in cells.items() if cell[0] == "A" and isinstance(value, int)]
         names = [cells.get(f"B{row}") or cells.get(f"D{row}") or cells[f"E{row}"] for row in rows]
-        return {name: self.value("Order list", f"F{row}") for name, row in zip(names, rows, strict=True)}
+        quantities = Counter()
+        for name, row in zip(names, rows, strict=True):
+            quantities[name] += self.value("Order list", f"F{row}")
+        return quantities
 
 
 def with_one_more_server(project, block):
@@ -167,6 +174,51 @@ def test_typed_quantity_changes_totals_and_price_per_server_and_warns(column, ty
     assert sheets.warnings() == {True}
 
 
+def test_removing_a_switch_warns():
+    offer = offer_of(deal())
+    sheets = Sheets(offer)
+    switch = next(line for line in offer.lines if line.group == "network")
+    sheets.set("Bill", f"E{sheets.row(switch)}", 0)
+    assert sheets.warnings() == {True}
+
+
+@pytest.mark.slow
+def test_spares_services_and_discounts_have_the_headings_of_the_pdf():
+    offer = offer_of(deal())
+    titles = [row.cells[0] or row.cells[1] for row in items_table(bill_source(offer, ENGLISH)).rows]
+    sheets = Sheets(offer)
+    spare = next(line for line in offer.lines if line.is_spare)
+    assert titles[titles.index(spare.position) - 1].startswith("Spare parts")
+    assert sheets.value("Bill", f"C{sheets.row(spare) - 1}") == "Spare parts"
+    work = next(line for line in offer.lines if line.group == "services")
+    assert titles[titles.index(work.position) - 2] == "For all locations"
+    assert sheets.value("Bill", f"A{sheets.row(work) - 2}") == "For all locations"
+    assert sheets.value("Bill", f"C{sheets.row(work) + 2}") == "Sum of the items"
+    assert "Sum of the items" in titles
+
+
+@pytest.mark.slow
+def test_the_order_list_has_a_row_for_each_site_with_maker_currency_and_term():
+    offer = offer_of(two_sites()[0])
+    book = openpyxl.load_workbook(io.BytesIO(workbook(offer, ENGLISH)), data_only=True)
+    titles, *values = book["Order list"].iter_rows(min_row=3, values_only=True)
+    rows = [dict(zip(titles, row, strict=True)) for row in values]
+    memory = memory_of(node_blocks(offer)[0])
+    modules = [row for row in rows if row["Part"] == memory.part]
+    assert [(row["Delivery site"], row["Quantity"]) for row in modules] == [("Vienna", 20), ("Graz", 20)]
+    assert f"{modules[0]['Manufacturer']} {modules[0]['Suggested part number']}" == memory.article.example
+    assert modules[0]["Currency"] == "EUR"
+    assert {row["Term in years"] for row in rows if row["Unit"] == "each/year"} == {offer.years}
+
+
+@pytest.mark.slow
+def test_an_option_adds_up_with_its_discount():
+    sheets = Sheets(offer_of(deal()))
+    row = next(cell[1:] for cell, value in sheets.held("Options").items() if value == "Bezel")
+    amount, change, discount = (sheets.value("Options", f"{column}{row}") for column in "JMN")
+    assert amount + discount == change < amount
+
+
 def test_spares_and_services_do_not_warn():
     offer = offer_of(deal())
     sheets = Sheets(offer)
@@ -208,7 +260,7 @@ def test_the_order_list_has_a_unit_price_unless_the_summed_items_differ_in_price
     subscription = next(line for line in offer.lines if line.per == "year")
     assert sheets.value("Order list", f"L{rows[subscription.part]}") == subscription.unit_net
     # The cold spare has the memory's part number, but another price.
-    memory_row = rows.get("MEM-64") or rows["mem-64"]
+    memory_row = next(cell[1:] for cell, value in cells.items() if value == "MEM-64")
     assert f"L{memory_row}" not in cells
 
 
@@ -230,6 +282,7 @@ def test_only_inputs_are_unlocked():
     book = openpyxl.load_workbook(io.BytesIO(workbook(offer_of(two_sites()[0]), ENGLISH)))
     assert book["Bill"].protection.sheet
     assert not book["Order list"].protection.sheet
+    assert all(cell.protection.locked for row in book["Sizing"].iter_rows() for cell in row)
     assert [book["Bill"][cell].protection.locked for cell in ("E5", "E6", "R6", "I5")] == [False, False, False, True]
 
 

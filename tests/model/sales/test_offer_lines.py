@@ -229,3 +229,11 @@ def test_an_alternative_replaces_its_line_at_every_site():
 def test_a_discount_states_its_percentage_only_if_that_gives_its_amount():
     discount = Discount(Decimal(5), Decimal(19), Decimal(500), Decimal(0))
     assert ["5 %" in str(other.label) for other in (discount, replace(discount, rest_net=Decimal(7)))] == [True, False]
+
+
+def test_the_order_list_separates_pcie_and_ocp_cards():
+    cards = offer_line("card", 3 * NODES.count, server=NODES, article=Article(ocp_per_server=1))
+    pcie, ocp = order_items(offer_with(cards))
+    assert (pcie.is_ocp, pcie.quantity) == (False, 2 * NODES.count)
+    assert (ocp.is_ocp, ocp.quantity) == (True, NODES.count)
+    assert pcie.net + ocp.net == cards.net

@@ -15,7 +15,7 @@ from wizard.model.labels.names import BILL_GROUP_LABELS
 from wizard.model.labels.part_kinds import summarise_machine
 from wizard.model.parts.catalogue import Part, Switch
 from wizard.model.results.bill import ServerType
-from wizard.model.sales.bill_sections import BillBlock, BillSection, bill_sections
+from wizard.model.sales.bill_sections import SPARES_HEADING, BillBlock, BillSection, bill_sections
 from wizard.model.sales.offer import PACKAGE_HEADING, BillGroup, Offer, OfferLine
 from wizard.model.values.text import Text
 
@@ -99,7 +99,7 @@ class BillTitles:
         switches = sum(line.quantity for line in sold if isinstance(self._parts.get(line.part), Switch))
         if block.server is not None:
             title = truncate_line(self.formatter.render(block.server.title), MAX_SENTENCE_LENGTH)
-        elif is_default and switches:
+        elif is_default and switches and block.heading != SPARES_HEADING:
             title = self.formatter.render(Text("{n:switch|switches}", n=switches))
         elif is_default and block.heading == "backup" and self.offer.design.backup is not None:
             title = self.formatter.render(Text("Backup copies"))
@@ -135,13 +135,15 @@ class BillTitles:
 
     def heading(self, key: str) -> str:
         """Return the custom title of a heading, or else its default."""
-        custom = next(group.title for group in self.offer.groups if group.key == key)
+        custom = next((group.title for group in self.offer.groups if group.key == key), "")
         return truncate_line(custom, MAX_NAME_LENGTH) or self.default_heading(key)
 
     def default_heading(self, key: str) -> str:
         """Return the title of a heading that has no custom one."""
         if key == PACKAGE_HEADING:
             return self.formatter.render(PACKAGE_TITLE)
+        if key == SPARES_HEADING:
+            return self.formatter.render(Text("Spare parts"))
         return self.formatter.label_for(BILL_GROUP_LABELS, key)
 
     def location(self, line: OfferLine) -> str:

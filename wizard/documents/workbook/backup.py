@@ -16,6 +16,7 @@ from wizard.documents.offer.backup import (
     offsite_facts,
 )
 from wizard.documents.offer.replication import replication_facts
+from wizard.documents.workbook.server_blocks import write_changed_servers_warning
 from wizard.documents.workbook.writer import INTEGER_FORMAT, WorkbookWriter, Worksheet, absolute_range
 from wizard.model.results.backup import BackupDesign
 from wizard.model.values.calculation import ExactFigure, WholeFigure
@@ -29,7 +30,8 @@ def write_backup_sheet(book: WorkbookWriter) -> None:
     source = book.source
     if backup is None:
         return
-    sheet = book.add_sheet(Text("Backup"), (40, 34, 12, 10, 20))
+    sheet = book.add_sheet(Text("Backup"), (36, 32, 12, 10, 12))
+    write_changed_servers_warning(sheet, book, row=1, column=0)
     sheet.set_portrait()
     facts = [*backup_server_facts(backup, source), *backup_duration_facts(backup, source), *media_facts(backup, source)]
     facts += offsite_facts(backup, source)
@@ -40,9 +42,9 @@ def write_backup_sheet(book: WorkbookWriter) -> None:
         for text in backup.copy_rule.missing:
             book.write_text(sheet, row, 0, source.format_sentence(text))
             row += 1
+    sheet.set_h_pagebreaks([row + 1])  # Otherwise the end of the page may cut through the chart.
     row = _write_space_usage(sheet, book, backup, row + 1)
     book.set_print_area(sheet, row, 4)
-    sheet.fit_to_pages(width=1, height=1)
     book.protect_sheet(sheet)
 
 
@@ -52,9 +54,9 @@ def write_replication_sheet(book: WorkbookWriter) -> None:
     if standby is None:
         return
     sheet = book.add_sheet(Text("Replication"), (44, 60, 14, 10))
+    write_changed_servers_warning(sheet, book, row=1, column=0)
     row = _write_facts(sheet, book, list(replication_facts(book.source, standby)))
     book.set_print_area(sheet, row, 3)
-    sheet.fit_to_pages(width=1, height=0)
     book.protect_sheet(sheet)
 
 
@@ -112,7 +114,7 @@ def _write_space_usage(sheet: Worksheet, book: WorkbookWriter, backup: BackupDes
     chart.set_title({"name": chart_title, "name_font": {"size": 10}})
     chart.set_legend({"none": True})
     chart.set_y_axis({"reverse": True})
-    chart.set_size({"width": 760, "height": 200})
+    chart.set_size({"width": 690, "height": 200})
     sheet.insert_chart(row + 6, 0, chart, {"x_offset": 6, "description": chart_title})
     return row + 17
 

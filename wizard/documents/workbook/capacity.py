@@ -28,7 +28,7 @@ from wizard.model.values.calculation import with_site_prefix
 from wizard.model.values.text import Text
 from wizard.model.values.units import GIB, TIB
 
-_WIDTHS = (34, 19, 12, 12, 11, 28)
+_WIDTHS = (32, 19, 10, 11, 10, 20)
 _PERCENT_FORMAT = "0.0 %"
 _COPIES_COLOUR = "#B9C2CE"
 _CHART_OFFSETS = {"x_offset": 6, "y_offset": 10}
@@ -179,7 +179,7 @@ def _add_capacity_chart(
     chart.set_title({"name": book.render(Text("Storage (TiB)")), "name_font": {"size": 10}})
     chart.set_y_axis(y_axis)
     chart.set_legend({"position": "bottom"})
-    chart.set_size({"width": 760, "height": 150})
+    chart.set_size({"width": 690, "height": 150})
     alt_text = book.render(Text("Storage bar: usable, reserve, replicas"))
     sheet.insert_chart(row, 0, chart, {**_CHART_OFFSETS, "description": alt_text})
     return row + 9
@@ -366,5 +366,5 @@ def _add_growth_chart(sheet: Worksheet, book: WorkbookWriter, header_row: int, y
     chart.set_title({"name": chart_title, "name_font": {"size": 9}})
     chart.set_y_axis({"num_format": "0 %", "major_gridlines": {"visible": True, "line": {"color": PALETTE["line"]}}})
     chart.set_legend({"position": "bottom"})
-    chart.set_size({"width": 760, "height": 260})
+    chart.set_size({"width": 690, "height": 260})
     sheet.insert_chart(last_row + 1, 0, chart, {**_CHART_OFFSETS, "description": chart_title})

@@ -42,7 +42,7 @@ def write_costing_sheet(book: WorkbookWriter, bill_refs: BillReferences) -> None
     costing = book.source.offer.costing
     if costing is None or not book.source.is_internal:
         return
-    sheet = book.add_sheet(Text("Internal costing"), _WIDTHS)
+    sheet = book.add_sheet(Text("Internal costing"), book.narrowed_to_page(_WIDTHS))
     titles = (
         Text("Item"),
         Text("Description"),
@@ -87,7 +87,7 @@ def _write_totals(
             costed_revenues.append(revenue)
     cost = "+".join(costs) or "0"
     costed_revenue = "+".join(costed_revenues) or "0"
-    total_revenue = "+".join(all_revenues) or "0"
+    total_revenue = "+".join([*all_revenues, bill_refs.added_net()])
     # The bill's total is after the offer discount, so a share of it includes that discount.
     net = f"=IF(({total_revenue})=0,0,ROUND(({costed_revenue})*{bill_refs.total}/({total_revenue}),2))"
     margin = f"={cell_ref(row, _NET)}-{cell_ref(row, _COST)}"

@@ -15,6 +15,7 @@ from wizard.documents.drill_labels import (
     drill_notices,
 )
 from wizard.documents.workbook.cell_index import HEADER_ROW
+from wizard.documents.workbook.server_blocks import write_changed_servers_warning
 from wizard.documents.workbook.writer import INTEGER_FORMAT, WorkbookWriter
 from wizard.model.results.failures import Downtime, Failure
 from wizard.model.values.text import Text
@@ -40,7 +41,8 @@ def write_drill_sheets(book: WorkbookWriter) -> None:
 def _write_failures(book: WorkbookWriter, failures: tuple[Failure, ...]) -> None:
     text_headings = (FAILURE_HEADING, *DRILL_QUESTIONS, REMEDY_HEADING, Text("In detail"))
     number_widths = [13] * len(_NUMERIC_HEADINGS)
-    sheet = book.add_sheet(Text("Failures"), (24, 17, 17, 19, 22, 22, 64, *number_widths))
+    sheet = book.add_sheet(Text("Failures"), (*book.narrowed_to_page((24, 17, 17, 19, 22, 22, 64)), *number_widths))
+    write_changed_servers_warning(sheet, book, row=0, column=2)
     notices = " ".join(book.render(notice) for notice in drill_notices(book.source.offer.design))
     if notices:
         book.write_text(sheet, 1, 0, notices, book.cell_format())
@@ -58,7 +60,7 @@ def _write_failures(book: WorkbookWriter, failures: tuple[Failure, ...]) -> None
             book.write_number(sheet, row, column, figure, INTEGER_FORMAT, bottom=4)
     last_row = HEADER_ROW + len(failures)
     sheet.autofilter(HEADER_ROW, 0, last_row, len(titles) - 1)
-    book.set_print_area(sheet, last_row, len(titles) - 1)
+    book.set_print_area(sheet, last_row, len(text_headings) - 1)  # With the figures, the type would be too small.
     book.protect_sheet(sheet)
 
 

@@ -76,12 +76,12 @@ def _write_period_totals(
     discounted_amounts, largest = _allocate_discount(amounts, total)
     undiscounted = "+".join(bill_formulas)
     for index, bill_formula in enumerate(bill_formulas):
-        if not offer.discounts:
-            formula = bill_formula
-        elif index == largest:
-            # The largest group gets the rest, so that the rounded amounts add up to the total.
+        if index == largest:
+            # The largest group gets the rest, so that rounded amounts and rows added to the bill reach the total.
             other_cells = [absolute_cell(first_row + other, column) for other in range(len(amounts)) if other != index]
             formula = "-".join([total_cell, *other_cells])
+        elif not offer.discounts:
+            formula = bill_formula
         else:
             formula = f"IF(({undiscounted})=0,0,ROUND({bill_formula}*{total_cell}/({undiscounted}),2))"
         book.write_formula(sheet, first_row + index, column, f"={formula}", discounted_amounts[index])

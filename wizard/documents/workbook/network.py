@@ -8,6 +8,7 @@ from collections.abc import Iterator
 from wizard.documents.locations import location_name
 from wizard.documents.offer.cabling import CableCells, cable_cells, cable_runs_by_site
 from wizard.documents.offer.source import DocumentSource
+from wizard.documents.workbook.server_blocks import write_changed_servers_warning
 from wizard.documents.workbook.writer import (
     INPUT_STYLE,
     INTEGER_FORMAT,
@@ -42,6 +43,7 @@ def write_network_sheets(book: WorkbookWriter) -> None:
 def _write_network_sheet(book: WorkbookWriter) -> None:
     source = book.source
     sheet = book.add_sheet(Text("Network"), (24, 10, 10, 12, 14, 12, 44))
+    write_changed_servers_warning(sheet, book, row=1, column=0)
     titles = [
         Text("Network"),
         Text("Ports"),
@@ -127,7 +129,8 @@ def _write_cabling_sheet(book: WorkbookWriter) -> None:
     by_site = cable_runs_by_site(book.source)
     if not by_site:
         return
-    sheet = book.add_sheet(Text("Cabling"), (6, 18, 8, 18, 31, 31, 24, 2, 24, 8))
+    sheet = book.add_sheet(Text("Cabling"), book.narrowed_to_page((6, 18, 8, 18, 31, 31, 24, 2, 24, 8)))
+    write_changed_servers_warning(sheet, book, row=0, column=2)
     titles = (Text("No."), Text("Network"), Text("Gbit/s"), Text("Site"), Text("From"), Text("To"), Text("Cable"))
     book.write_header_row(sheet, _HEADER_ROW, [book.render(title) for title in titles], numeric_columns=(0, 2))
     row = _HEADER_ROW

@@ -15,7 +15,6 @@ from wizard.documents.workbook.bill import (
 )
 from wizard.documents.workbook.bill_columns import BILL_HEADER_ROW, BillColumn
 from wizard.documents.workbook.writer import (
-    INPUT_STYLE,
     MONEY_FORMAT,
     NUMBER_FORMAT,
     WorkbookWriter,
@@ -23,11 +22,12 @@ from wizard.documents.workbook.writer import (
     cell_ref,
 )
 from wizard.model.sales.offer import OfferLine
+from wizard.model.values.money import ZERO
 from wizard.model.values.text import Text
 
 OPTION_WIDTHS = (
     9,
-    18,
+    13,
     42,
     12,
     8,
@@ -35,16 +35,17 @@ OPTION_WIDTHS = (
     11,
     8,
     11,
-    14,
-    14,
+    12,
+    11,
     6.5,
-    14,
-    2,
+    12,
+    12,
     BillColumn.PART_NUMBER.width,
     BillColumn.EAN.width,
     BillColumn.LOCATION.width,
 )
 _OPTION_CHANGE = BillColumn.VAT + 1
+_OPTION_DISCOUNT = _OPTION_CHANGE + 1
 """The other columns are those of the bill."""
 
 
@@ -52,8 +53,19 @@ def write_options_sheet(sheet: Worksheet, book: WorkbookWriter, bill_refs: BillR
     """Write the lines excluded from the totals, and the total with all options."""
     offer = book.source.offer
     render = book.render
-    _write_header(sheet, book)
     excluded = [line for line in offer.lines if line.priced and not line.counted]
+    has_discounts = not offer.packaged and any(terms.percent for terms in bill_refs.discount_ranges.values())
+    has_line_discount = any(line.discount_percent for line in excluded)
+    is_used = {
+        BillColumn.PART: False,
+        BillColumn.LIST_PRICE: has_line_discount,
+        BillColumn.DISCOUNT: has_line_discount,
+        BillColumn.VAT: book.source.has_mixed_vat_rates,
+        _OPTION_DISCOUNT: has_discounts,
+    }
+    book.hide_columns(sheet, (column for column, used in is_used.items() if not used))
+    last_column = book.fit_description(sheet, BillColumn.DESCRIPTION, [_OPTION_DISCOUNT])
+    _write_header(sheet, book)
     row = BILL_HEADER_ROW + 1
     for line in excluded:
         _write_line(sheet, book, line, row, bill_refs)
@@ -61,8 +73,11 @@ def write_options_sheet(sheet: Worksheet, book: WorkbookWriter, bill_refs: BillR
     if not excluded:
         book.write_text(sheet, row, BillColumn.DESCRIPTION, render(Text("This offer has no options.")))
         row += 1
+    if has_discounts and excluded:
+        _write_discount_on_options(sheet, book, excluded, row)
     _write_option_sums(sheet, book, bill_refs, excluded, row + 1)
-    book.set_print_area(sheet, row + 4, _OPTION_CHANGE)
+    book.set_print_area(sheet, row + 3, last_column)
+    book.keep_on_one_page(sheet, range(row - 1, row + 4))
     sheet.set_column(BillColumn.HEADING, BillColumn.HEADING, options={"hidden": True})
     book.protect_sheet(sheet)
 
@@ -74,15 +89,26 @@ def _write_line(sheet: Worksheet, book: WorkbookWriter, line: OfferLine, row: in
     write_line_prices(sheet, book, line, row)
     book.write_text(sheet, row, BillColumn.HEADING, line.group)
     if not line.in_package:
-        quantity = f"={bill_refs.line_cell(line.position, BillColumn.QUANTITY)}"
-        book.write_formula(
-            sheet, row, BillColumn.QUANTITY, quantity, line.quantity, num_format=NUMBER_FORMAT, **INPUT_STYLE
-        )
+        _link_inputs(sheet, book, line, row, bill_refs)
         amount = f"=ROUND({cell_ref(row, BillColumn.QUANTITY)}*{cell_ref(row, BillColumn.UNIT_PRICE)},2)"
         book.write_formula(sheet, row, amount_column(line), amount, line.net)
     if line.kind == "optional":
         book.write_number(sheet, row, BillColumn.VAT, line.vat_percent, NUMBER_FORMAT)
     _write_change(sheet, book, line, row, bill_refs)
+
+
+def _link_inputs(sheet: Worksheet, book: WorkbookWriter, line: OfferLine, row: int, bill_refs: BillReferences) -> None:
+    """Take a line's quantity and prices from the bill, so that each is entered in one place."""
+    inputs = [(BillColumn.QUANTITY, line.quantity, NUMBER_FORMAT)]
+    if not line.is_included:
+        inputs += [
+            (BillColumn.LIST_PRICE, line.unit_net if line.list_net is None else line.list_net, MONEY_FORMAT),
+            (BillColumn.DISCOUNT, line.discount_percent or ZERO, NUMBER_FORMAT),
+            (BillColumn.UNIT_PRICE, line.unit_net, MONEY_FORMAT),
+        ]
+    for column, value, number_format in inputs:
+        formula = f"={bill_refs.line_cell(line.position, column)}"
+        book.write_formula(sheet, row, column, formula, value, num_format=number_format)
 
 
 def _write_header(sheet: Worksheet, book: WorkbookWriter) -> None:
@@ -100,6 +126,7 @@ def _write_header(sheet: Worksheet, book: WorkbookWriter) -> None:
         Text("Per year, net"),
         BillColumn.VAT.title,
         Text("Change in total"),
+        Text("Of which discount"),
     )
     numeric_columns = (
         BillColumn.QUANTITY,
@@ -110,6 +137,7 @@ def _write_header(sheet: Worksheet, book: WorkbookWriter) -> None:
         BillColumn.YEAR,
         BillColumn.VAT,
         _OPTION_CHANGE,
+        _OPTION_DISCOUNT,
     )
     book.write_header_row(sheet, BILL_HEADER_ROW, [book.render(title) for title in titles], numeric_columns)
     for column in (BillColumn.PART_NUMBER, BillColumn.EAN, BillColumn.LOCATION):
@@ -135,6 +163,11 @@ def _write_change(sheet: Worksheet, book: WorkbookWriter, line: OfferLine, row: 
     after_offer_discount = _discounted_formula(bill_refs, "", column, rate, after_group_discount)
     term_factor = f"*{bill_refs.years}" if line.per == "year" else ""
     book.write_formula(sheet, row, _OPTION_CHANGE, f"={after_offer_discount}{term_factor}", line.difference_net)
+    undiscounted = line.net if base is None else line.net - base.net
+    if line.per == "year":
+        undiscounted *= book.source.offer.years
+    discount = f"=ROUND({cell_ref(row, _OPTION_CHANGE)}-{amount}{term_factor},2)"
+    book.write_formula(sheet, row, _OPTION_DISCOUNT, discount, line.difference_net - undiscounted)
 
 
 def _has_same_terms(alternative: OfferLine, base: OfferLine) -> bool:
@@ -179,11 +212,24 @@ def _option_sum_formula(bill_refs: BillReferences, lines: Sequence[OfferLine], c
         rate = rate_cells[percent]
         group_sums = []
         for group in groups_by_percent[percent]:
-            undiscounted = SummedRows(first_row, last_row, group).sum_formula(column, rate)
+            undiscounted = SummedRows(first_row, last_row, group).sum_where(column, BillColumn.VAT, rate)
             group_sums.append(_discounted_formula(bill_refs, group, column, rate, undiscounted))
         amount = "+".join(group_sums)
         sums.append(_discounted_formula(bill_refs, "", column, rate, f"({amount})"))
     return "+".join(sums) or "0"
+
+
+def _write_discount_on_options(sheet: Worksheet, book: WorkbookWriter, lines: Sequence[OfferLine], row: int) -> None:
+    """Write the difference between the optional items above this row and their two sums below it."""
+    offer = book.source.offer
+    book.write_text(sheet, row, BillColumn.DESCRIPTION, book.render(Text("Discount on the optional items")))
+    rows = SummedRows(BILL_HEADER_ROW + 1, row - 1)
+    sums = ((BillColumn.ONCE, offer.optional_once_net), (BillColumn.YEAR, offer.optional_per_year_net))
+    for sum_row, (column, discounted) in enumerate(sums, start=row + 1):
+        amounts = (line.net for line in lines if line.kind == "optional" and amount_column(line) == column)
+        undiscounted = rows.sum_where(column, BillColumn.VAT, '">=0"')  # Only optional items have a rate here.
+        formula = f"=ROUND({cell_ref(sum_row, BillColumn.ONCE)}-{undiscounted},2)"
+        book.write_formula(sheet, row, column, formula, discounted - sum(amounts, ZERO))
 
 
 def _write_option_sums(

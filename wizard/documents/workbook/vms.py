@@ -7,7 +7,7 @@ from wizard.documents.workbook.writer import WorkbookWriter, Worksheet
 from wizard.model.sales.work_scope import VmRow, VmSection
 from wizard.model.values.text import Text
 
-_WIDTHS = (48, 32, 9, 9, 14, 14)
+_WIDTHS = (35, 24, 8, 8, 13, 13)
 _FIRST_FIGURE_COLUMN = 2
 _HEADER_ROW = 3
 

@@ -3,14 +3,16 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from decimal import Decimal
-from typing import NamedTuple
+from typing import Final, NamedTuple
 
 from wizard.model.results.bill import ServerType
 from wizard.model.sales.offer import BillGroup, Offer, OfferLine
 from wizard.model.values.money import ZERO
 
+SPARES_HEADING: Final = "spares"
+"""The heading of a printed block of spares. Its positions keep their own headings, and so their discounts."""
 _MAX_LISTED = 5
 
 
@@ -74,6 +76,20 @@ class BillSection:
     def net(self, per: str) -> Decimal:
         """Return the sum of the counted positions that are paid ``once`` or each ``year``, before discounts on sums."""
         return sum((line.net for line in self.lines if line.counted and line.per == per), ZERO)
+
+
+def with_spares_apart(section: BillSection) -> BillSection:
+    """Return a section with its spares in a last block, so that a block of servers sums only the servers."""
+    blocks = []
+    spares_by_location: dict[str | None, list[OfferLine]] = {}
+    for block in section.blocks:
+        if spares := [line for line in block.lines if line.is_spare]:
+            spares_by_location.setdefault(block.location, []).extend(spares)
+        if others := tuple(line for line in block.lines if not line.is_spare):
+            blocks.append(replace(block, lines=others))
+    for location, lines in spares_by_location.items():
+        blocks.append(BillBlock(SPARES_HEADING, None, tuple(lines), location))
+    return replace(section, blocks=tuple(blocks))
 
 
 def own_headings(section: BillSection, offer: Offer) -> tuple[BillGroup, ...]:
