@@ -112,7 +112,7 @@ def test_every_priced_choice_gives_its_total(name):
 ACTIONS = {
     "untouched": lambda deal: deal,
     "plus": lambda deal: deal.plus("memory_per_node"),
-    "typed price": lambda _: deal_of(45).type_server_price(30_000).answer({"workload.groups.0.count": 10}),
+    "typed price": lambda _: deal_of(45).type_server_price(30_000).answer({"workload.groups.0.count": 35}),
     "sent": lambda deal: deal.send().terms(discount_percent=Decimal(2)),
 }
 

@@ -327,6 +327,7 @@ def test_every_parameter_can_be_reached_in_expert_mode(open_window: OpenWindow) 
     # So do those of a further cluster, which a group's column creates. Its switches appear once there is one.
     expected = {path for path in expected if not path.startswith("clusters.")}
     expected -= {"existing.servers.reusable"}  # set by the cards of the ways
+    expected -= {"existing.switch_connector"}  # set with the speed of the switches
     expected -= {f"backup.{name}" for name in ("wanted", "target")}  # set by the backup's rows
     expected = {path.partition(".gpu.")[0] + ".gpu" if ".gpu." in path else path for path in expected}  # one column
     written_by_the_program = {"format", "catalogue_currency", "survey", "unknown", "existing.way", "automatic"}
