@@ -11,6 +11,7 @@ import openpyxl
 import pytest
 
 from tests.support.days import DAY
+from tests.support.deals import deal_of
 from tests.support.documents.bill_schema import bill_validator
 from tests.support.documents.formulas import FormulaEvaluator
 from tests.support.documents.once import workbook
@@ -244,7 +245,7 @@ def test_order_list_sums_parts_spares_and_own_positions_but_no_options():
         expected[line.article.number or line.part] += line.quantity
     expected.update({"MEM-64": 1, "Work": D("2.5")})
     assert expected["MEM-64"] == 20 + 20 + 3 + 1
-    estimates = [name for name in ordered if name.endswith("(estimate)")]
+    estimates = [name for name in ordered if "(estimate)" in name]
     assert estimates == list(ordered)[-len(estimates) :]
     assert {name: quantity for name, quantity in ordered.items() if name not in estimates} == expected
 
@@ -371,3 +372,24 @@ def test_names_of_servers_and_sites_stay_text():
         cells = {cell for row in csv.reader(io.StringIO(content.decode("utf-8-sig"))) for cell in row}
         assert {"'=1+CANARY", "'@CANARY"} <= cells
         assert not any(cell.startswith(("=", "@")) for cell in cells)
+
+
+def test_the_order_list_says_what_goes_into_each_server_and_what_is_spare():
+    offer = offer_of(deal())
+    book = openpyxl.load_workbook(io.BytesIO(workbook(offer, ENGLISH)), data_only=True)
+    rows = list(book["Order list"].iter_rows(min_row=4, values_only=True))
+    modules = next(row for row in rows if row[1] == "MEM-64")
+    assert modules[4].endswith("Node: 10 each; 1 for other uses; 3 spares, not installed")
+    models = {line.part for line in offer.lines if line.is_estimate}
+    assert len([row for row in rows if "(estimate)" in (row[4] or "")]) >= len(models) > 1
+
+
+@pytest.mark.parametrize(("country", "is_shown"), [("DE", True), ("IE", False)])
+def test_the_bill_shows_a_gross_total_only_once_the_tax_is_known(country, is_shown):
+    offer = deal_of(10, customer__country=country).offer
+    assert offer.states_tax == is_shown
+    book = openpyxl.load_workbook(io.BytesIO(workbook(offer, ENGLISH)))
+    for name in ("VAT", "Total_gross", "Total_net"):
+        ((sheet, cell),) = book.defined_names[name].destinations
+        is_hidden = book[sheet].row_dimensions[book[sheet][cell].row].hidden
+        assert is_hidden == (not is_shown and name != "Total_net")

@@ -32,14 +32,15 @@ class OrderItem:
     @property
     def quantity(self) -> Decimal:
         """The quantity of all positions together."""
-        return sum(map(self._quantity_in, self.lines), Decimal(0))
+        return sum(map(self.quantity_in, self.lines), Decimal(0))
 
     @property
     def net(self) -> Decimal:
         """The amount of all positions together, before discounts on sums."""
         return sum(map(self._net_in, self.lines), ZERO)
 
-    def _quantity_in(self, line: OfferLine) -> Decimal:
+    def quantity_in(self, line: OfferLine) -> Decimal:
+        """Return the quantity that one of the positions adds."""
         return line.ocp_quantity if self.is_ocp else line.quantity - line.ocp_quantity
 
     def _net_in(self, line: OfferLine) -> Decimal:
@@ -78,5 +79,5 @@ def _identify_article(line: OfferLine) -> tuple[str, str]:
     if line.unit == "lump" or not (line.article.number or line.part):
         return "position", line.position
     if line.completes_server and not line.article.number:
-        return "estimate", str(line.text)
+        return line.part, str(line.text)  # Rails and licences differ from model to model.
     return ("number", line.article.number.casefold()) if line.article.number else ("part", line.part)
