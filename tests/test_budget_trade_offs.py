@@ -7,6 +7,7 @@ import pytest
 from tests.support.days import DAY
 from tests.support.deals import SIZER, Deal, deal_of, deal_with_replicating_branches, vm_groups, with_budget
 from tests.support.documents.reading import pdf_pages
+from tests.support.flow.decision_cells import budget_table
 from wizard.cli import main
 from wizard.flow.export.answer_changes import describe_project_changes
 from wizard.flow.export.copies import CopyChoice, copy_offer
@@ -55,7 +56,7 @@ def test_fit_to_budget_names_the_data_loss_first_and_size_again_takes_it_back():
     deal = sixty_vms(KEEPS_CEPH).answer(PREMIUM)
     *_, answer = answer_budget(deal.pricer)
     assert [card.change.key for card in answer.cards] == ["recommended", "offered", "fit-budget"]
-    assert answer.cards[-1].changes[0] == DATA_LOSS
+    assert budget_table(deal)["Fit to budget"]["Node failure"][1].startswith("!up to ")
     fit = deal.redesign()
     assert f"trade-offs: {DATA_LOSS}" in str(fit.details)
     searched = sixty_vms(KEEPS_CEPH, stores_trade_offs=False).answer(PREMIUM)
@@ -188,10 +189,8 @@ def test_a_workload_that_returns_gets_its_design_back():
 @pytest.mark.slow
 def test_the_cards_say_where_data_can_be_lost_and_price_every_click():
     deal = deal_with_replicating_branches()
-    *_, answer = answer_budget(deal.pricer)
-    offered = next(card for card in answer.cards if card.change.key == "offered")
-    assert str(offered.failure).startswith("Kassel: ")
-    assert str(offered.changes[0]) == f"{DATA_LOSS} at Shop"
+    offered = next(column for title, column in budget_table(deal).items() if "with trade-offs" in title)
+    assert offered["Node failure"][1:] == ["no data loss at Kassel", f"!{DATA_LOSS} at Shop"]
     choices = price_failure_levels(deal.pricer)
     assert choices.current == "takeover"
     assert "may be lost, but only at Shop." in str(describe_card(choices.cards["takeover"]))

@@ -88,7 +88,7 @@ def test_inventory_to_pdf_and_workbook_matches_the_cli(
         topology["design"] for topology in assessment["topologies"] if topology["id"] == assessment["recommended"]
     )
     check_configurator(person, assessment, design)
-    person.go(StepId.BUDGET)
+    person.go(StepId.AVAILABILITY)
     check_panel(person, assessment, design)
     person.go(StepId.DESIGN)
     person.click(person.window.view.next_button)

@@ -7,6 +7,7 @@ import pytest
 
 from tests.support.days import DAY
 from tests.support.deals import deal_of
+from tests.support.flow.decision_cells import read_column
 from tests.support.flow.options import SIZER
 from wizard.documents.drawings.scene import Rect
 from wizard.documents.drawings.system.picture import small_picture
@@ -37,7 +38,7 @@ def offered_column(project):
 
 def figures(design):
     details = {row.key: str(row.cells[0].value) for row in detail_rows([design]) if row.key != "changes"}
-    return details, [row for row in summary_rows([design]) if row.key != "drawback"]
+    return details, {**read_column(summary_rows([design]), 0), "Drawback": None}
 
 
 @pytest.fixture(scope="module")
@@ -101,7 +102,7 @@ def test_a_tick_sizes_nothing_again_and_survives_select(found):
 def test_a_column_says_what_the_budget_takes_away(found):
     offered = found.designs[0]
     reduced = offered_column(with_answer(offered.change.project, "budget.net", offered.offer.total_net - 1000))
-    assert "To meet the budget:" in str(summary_rows([reduced])[-1].cells[0][0].value)
+    assert any(line.startswith("!") for lines in read_column(summary_rows([reduced]), 0).values() for line in lines)
     assert describe_caveat(reduced) is None
 
 
@@ -126,7 +127,7 @@ def test_a_design_has_the_same_limits_beside_any_other_and_in_print(found):
     printed = {row.key: row.cells for row in comparison_rows([design.offer for design in columns])}
     for design, beside, cell in zip(columns, summary_rows(columns)[-1].cells, printed["drawback"], strict=True):
         assert beside == summary_rows([design])[-1].cells[0]
-        assert str(beside[0].value).startswith(str(cell.value))
+        assert str(beside[0].text).startswith(str(cell.value))
     assert str(printed["drawback"][0].value).startswith("No self-healing")
     assert not any(cell.differs and cell.value is None for cells in printed.values() for cell in cells)
 

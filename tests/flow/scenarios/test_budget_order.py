@@ -3,10 +3,10 @@
 import pytest
 
 from tests.support.deals import deal_of, deal_with_replicating_branches, with_budget
+from tests.support.flow.decision_cells import budget_table
 from wizard.engine.search import contenders
 from wizard.flow.guided.steps import _budget_problems
 from wizard.flow.scenarios.budget_answer import answer_budget, describe_verdict
-from wizard.model.results.pools import describe_room
 from wizard.model.values.equality_cache import EqualityCache
 
 pytestmark = pytest.mark.slow
@@ -51,29 +51,23 @@ def test_the_page_and_the_list_of_steps_name_one_shortfall():
         assert str(describe_verdict(deal.assessment, answer.totals)).startswith(f"The offer costs {amount} more")
 
 
-def test_a_lower_support_level_is_named_first():
-    *_, answer = answer_budget(deal_of(60).pricer)
-    cheapest = answer.cards[-1]
-    assert "Basic instead of Standard subscription" in map(str, cheapest.changes)
-    assert "less support" not in map(str, cheapest.concessions)
-
-
-def test_a_card_with_less_storage_names_both_sizes():
-    deal = deal_of(60)
-    *_, answer = answer_budget(deal.pricer)
-    cheapest = answer.cards[-1]
-    sizes = [describe_room(design.storage) for design in (cheapest.change.design, deal.design)]
-    assert "{} of storage instead of {}".format(*sizes) in map(str, cheapest.concessions)
+def test_the_minimum_marks_its_support_level_and_its_full_storage():
+    recommended, minimum = budget_table(deal_of(60)).values()
+    assert (recommended["Subscription"], minimum["Subscription"]) == (["Standard"], ["!Basic"])
+    assert not any(line.startswith("!") for lines in recommended.values() for line in lines)
+    assert any(line.startswith("!Storage") for line in minimum["Highest utilisation"])
 
 
 @pytest.mark.parametrize("is_fitted", [False, True])
 def test_a_manufacturer_that_causes_trade_offs_gets_an_alternative(is_fitted):
     deal = with_budget(deal_of(8, preferences__vendor="Dell").propose_services(), 80)
     *_, answer = answer_budget((deal.fit() if is_fitted else deal).pricer)
-    *with_dell, without = answer.cards
-    assert (str(without.change.title), without.changes) == ("Any manufacturer", ())
+    without = answer.cards[-1]
+    assert (str(without.change.title), without.conditions) == ("Any manufacturer", ())
     assert without.change.total_net <= deal.assessment.budget_net
-    assert all(str(card.node).startswith("Dell: ") for card in with_dell)
+    *with_dell, other = (column["Manufacturer"] for column in budget_table(deal).values())
+    assert all(names == ["Dell"] for names in with_dell)
+    assert other != ["Dell"]
 
 
 def test_typing_a_name_repeats_no_sizing(sizings):

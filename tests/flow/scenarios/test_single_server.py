@@ -47,7 +47,7 @@ def test_a_single_server_is_the_last_resort(ha):
 def test_a_cluster_that_fits_displaces_the_single_server_unless_ha_is_off():
     *_, answer = answer_budget(deal_of(150, budget__net=170_000).pricer)
     assert all(card.change.design.node_count > 1 for card in answer.cards)
-    assert str(answer.cards[-1].changes[-1]).startswith(HA_FOR_SOME)
+    assert str(answer.cards[-1].hints[-1]).startswith(HA_FOR_SOME)
 
     *others, last = ways_to_budget(deal_of(150, availability__ha=False, budget__net=170_000).pricer)
     assert others
@@ -60,4 +60,4 @@ def test_a_chosen_single_server_is_not_called_recommended():
     *_, answer = answer_budget(deal.pricer)
     titles = [str(card.change.title) for card in answer.cards]
     assert "Without further trade-offs" in titles
-    assert "Recommended" not in titles
+    assert not any("recommended" in title.casefold() for title in titles)

@@ -12,7 +12,7 @@ from wizard.flow.offer.grid import enter_in_row, grid_rows
 from wizard.flow.offer.position_edits import change_position
 from wizard.flow.offer.replaced_parts import describe_replaced_parts
 from wizard.flow.project.subscriptions import offered_level
-from wizard.flow.scenarios.alternative_rows import describe_origin
+from wizard.flow.scenarios.alternative_rows import column_title
 from wizard.flow.scenarios.alternatives import find_alternatives
 from wizard.flow.scenarios.budget_answer import answer_budget
 from wizard.flow.scenarios.subscription_choices import price_subscription, subscription_total
@@ -141,8 +141,8 @@ def test_alternatives_calls_only_the_design_without_trade_offs_recommended():
     recommended = deal.total
     deal.answer({"budget.net": recommended - 100})
     *_, alternatives = find_alternatives(deal.pricer, SIZER, ENGLISH)
-    named = [design for design in alternatives.designs if "recommended" in str(describe_origin(design, ENGLISH))]
+    named = [design for design in alternatives.designs if "recommended" in str(column_title(design))]
     assert [design.change.total_net for design in named] == [recommended]
-    assert str(describe_origin(alternatives.designs[0], ENGLISH)) == "Standard, with trade-offs"
+    assert str(column_title(alternatives.designs[0])) == "Standard, with trade-offs"
     assert deal.apply(named[0].change.project).total == recommended
     assert deal.project.budget.net == recommended - 100

@@ -1,33 +1,37 @@
-"""The new design of a reopened draft beside the hardware that it showed earlier."""
+"""The offered design beside an earlier one: that of a reopened draft, or the one before the last edit."""
 
 from __future__ import annotations
+
+from collections.abc import Sequence
 
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QDialog, QDialogButtonBox, QVBoxLayout, QWidget
 
-from wizard.flow.drafts.continuation import HardwareQuestion
-from wizard.flow.scenarios.alternatives import Alternative, compare_with_earlier
+from wizard.flow.scenarios.alternatives import Alternative
 from wizard.model.values.text import Text
 from wizard.ui.configurator.design_columns import DesignColumns
 from wizard.ui.text.i18n import localise, tr
 from wizard.ui.theme import apply_style_sheet
 from wizard.ui.widgets.base import Card, create_label
+from wizard.ui.widgets.column_table import create_shared_rows
 from wizard.ui.widgets.scroll import ScrollPage
 
 
 class EarlierDesignDialog(QDialog):
-    """Both designs at today's prices. The notice behind it has the answers."""
+    """It only compares. The notice behind it has the buttons that decide."""
 
-    def __init__(self, question: HardwareQuestion, parent: QWidget) -> None:
+    def __init__(self, title: str, designs: Sequence[Alternative], parent: QWidget, changes: str = "") -> None:
         super().__init__(parent)
         self.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
-        self.setWindowTitle(tr("Both designs at today’s prices"))
+        self.setWindowTitle(title)
         card = Card()
-        designs = compare_with_earlier(question.keeping)
+        if changes:
+            card.add(create_label(changes, wrap=True))
         self.table = DesignColumns(designs, len(designs), card)
         for _ in self.table.add_summary(lambda _design, label: label, _describe_problem):
             pass
         card.add(self.table)
+        card.add(create_shared_rows(self.table.shared))
         card.body.addStretch(1)
         area = ScrollPage()
         area.setWidget(card)

@@ -8,11 +8,14 @@ from typing import Final, NamedTuple
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QFrame, QGridLayout, QSizePolicy
 
+from wizard.flow.configurator.keeping import pricer_of
 from wizard.flow.configurator.part_summary import describe_hardware_changes, explain_dearer_reduction
+from wizard.flow.scenarios.alternatives import compare_with_previous
 from wizard.model.inputs.project import Project
 from wizard.model.labels.names import join_texts
 from wizard.model.values.money import ZERO
 from wizard.model.values.text import Text
+from wizard.ui.configurator.earlier_design import EarlierDesignDialog
 from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import escape_tooltip, localise, tr
 from wizard.ui.widgets.base import create_button, create_label, set_style_property
@@ -45,6 +48,8 @@ class LastActionLine(QFrame):
         """The result of the last edit on this step."""
         self.undo_button = create_button(tr("Undo"), "link", name="undo-last-action")
         self.undo_button.clicked.connect(self._on_undo)
+        self.further_button = create_button("", "small-link", name="further-changes")
+        self.further_button.clicked.connect(self._on_compare)
         grid = QGridLayout(self)
         grid.setContentsMargins(10, 4, 4, 6)
         grid.setSpacing(0)
@@ -52,6 +57,7 @@ class LastActionLine(QFrame):
         grid.addWidget(self.text, 0, 0)
         grid.addWidget(self.undo_button, 0, 1, Qt.AlignmentFlag.AlignTop)
         grid.addWidget(self.details, 1, 0, 1, 2)
+        grid.addWidget(self.further_button, 2, 0, 1, 2, Qt.AlignmentFlag.AlignLeft)
         self.hide()
 
     def note_change(self, *, is_edit_here: bool) -> None:
@@ -66,13 +72,19 @@ class LastActionLine(QFrame):
         headline = limit
         brief = "" if limit else remark
         full = brief
+        further = 0
         if action is not None:
             what = action.changes[0] if len(action.changes) == 1 else self._session.undo_name
             headline = f"{localise(what)} · {tr('{amount:+estimate}', amount=action.difference)}"
         if action is not None and len(action.changes) > 1:
             full = f"{localise(join_texts(action.changes, '; '))}. {remark}"
             # What followed from a change by hand is named with its reason.
-            brief = remark or _shortened(action.changes)
+            if not remark:
+                brief = f"{localise(join_texts(action.changes[:_MAX_CHANGES], '; '))}."
+                further = max(0, len(action.changes) - _MAX_CHANGES)
+        self.further_button.setText(tr("{n:further change|further changes} …", n=further))
+        self.further_button.setAccessibleName(self.further_button.text())
+        self.further_button.setVisible(further > 0)
         for label, text in ((self.text, headline), (self.details, brief)):
             label.setText(text)
             label.setVisible(bool(text))
@@ -103,9 +115,17 @@ class LastActionLine(QFrame):
     def _on_undo(self) -> None:
         self._session.undo()
 
-
-def _shortened(changes: list[Text]) -> str:
-    shown = changes[:_MAX_CHANGES]
-    if len(changes) > len(shown):
-        shown.append(Text("{n:further change|further changes}", n=len(changes) - len(shown)))
-    return f"{localise(join_texts(shown, '; '))}."
+    def _on_compare(self) -> None:
+        session = self._session
+        action = self._last_action()
+        before = session.sizing.result_before_last_action()
+        if action is None or before is None or session.assessment is None:
+            return
+        project_before, assessment_before = before
+        size = session.services.size
+        today = session.services.today()
+        pricer = pricer_of(session.project, session.assessment, size, today)
+        designs = compare_with_previous(pricer, pricer_of(project_before, assessment_before, size, today))
+        # No row shows a detail such as the model of a switch, so the dialog also lists every change.
+        changes = f"{localise(join_texts(action.changes, '; '))}."
+        EarlierDesignDialog(tr("What the last edit has changed"), designs, self.window(), changes).open()

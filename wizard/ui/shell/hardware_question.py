@@ -52,7 +52,9 @@ class HardwareQuestionNotice(QFrame):
         self.setEnabled(not self._session.busy)
 
     def _compare(self) -> None:
+        from wizard.flow.scenarios.alternatives import compare_with_earlier
         from wizard.ui.configurator.earlier_design import EarlierDesignDialog
 
         if (question := self._session.memory.question) is not None:
-            EarlierDesignDialog(question, self.window()).open()
+            designs = compare_with_earlier(question.keeping)
+            EarlierDesignDialog(tr("Both designs at today’s prices"), designs, self.window()).open()

@@ -25,10 +25,9 @@ _MARK_HEIGHT = 15
 class LoadBar(QWidget):
     """The share of a resource in use today and at the end of the planning period, with a mark at its limit."""
 
-    def __init__(self, *, marks_limit: bool = True, has_track: bool = True) -> None:
+    def __init__(self, *, marks_limit: bool = True) -> None:
         super().__init__()
         self._marks_limit = marks_limit
-        self._track_share = 1 if has_track else 0
         self.setFixedHeight(_MARK_HEIGHT)
         self.shares = (Fraction(0), Fraction(0), Fraction(1))
         """Today's share, the planned one and the limit."""
@@ -48,7 +47,7 @@ class LoadBar(QWidget):
         elif planned > limit:
             role = "amber"
         colour = theme.colour(role)
-        track = (self._track_share, theme.colour("copies"), 1.0)
+        track = (1, theme.colour("copies"), 1.0)
         for share, brush, opacity in (track, (planned, colour, 0.4), (today, colour, 1.0)):
             painter.setOpacity(opacity)
             painter.setBrush(brush)
