@@ -51,8 +51,11 @@ def test_other_servers_are_a_separate_option_that_fits_the_budget_and_says_so():
     assert not result.backups[0].estimate.fits
     (way,) = result.concessions
     assert way.estimate.fits
-    assert str(way.text) == "Backups: To a provider, with trade-offs"
-    assert str(way.consequence) == "Trade-offs: smaller reserves."
+    assert way.column.estimate == way.estimate
+    assert list(map(str, way.column.price_notes)) == [
+        "Backups: To a provider.",
+        "Because of your budget: smaller reserves",
+    ]
 
 
 def test_a_choice_over_the_budget_can_be_fitted_to_it():

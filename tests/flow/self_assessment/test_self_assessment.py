@@ -121,8 +121,8 @@ def test_a_low_budget_gets_the_relaxations_of_expert_mode_on_paper_too() -> None
     assert [choice.estimate.fits for choice in result.choices] == [True, False, False]
     assert result.selected.key == "lossless", "a budget that cannot be met lowers nothing"
     (way,) = result.concessions
-    assert str(way.text) == "Backups: To a provider, with trade-offs", "a tile of the page comes first"
-    assert "The protection is then “Automatic restart, some data loss”." in str(way.consequence)
+    assert str(way.column.title) == "Automatic restart, some data loss"
+    assert str(way.column.price_notes[0]) == "Backups: To a provider.", "a tile of the page comes first"
     check_selecting_gives_the_shown_price(selectable)
     assert [str(problem.text) for problem in PLAIN_STEPS[1].problems(project, assessment)] == ["Budget: not enough"]
     offer = replace(make_offer(project, assessment, on=DAY), assessed_choices=result)
@@ -130,6 +130,8 @@ def test_a_low_budget_gets_the_relaxations_of_expert_mode_on_paper_too() -> None
     text = " ".join(pdf_text(pdf(offer, german, edition="self-assessment")).split())
     prices = [entry.estimate.price for entry in (*result.choices, *result.concessions)]
     assert all(shown.render(german) in text for shown in (result.shortfall, *prices))
+    named = (*result.budget_advice, *way.column.price_notes)
+    assert all(shown.render(german) in text for shown in named)
 
 
 @pytest.mark.slow
@@ -226,10 +228,11 @@ def test_sold_size_uses_decimal_units() -> None:
 def test_a_short_budget_is_told_the_lowest_price_of_its_choice() -> None:
     selectable = choices_for(with_answers(TWELVE, {"budget.net": 20_000}))
     result = selectable.result
-    assert str(result.shortfall) == (
-        "“No automatic restart” fits your budget with trade-offs. "
-        "Your choice is about 19,500 EUR over your budget. With smaller reserves, it costs about 38,700 EUR."
-    )
+    assert str(result.shortfall) == "Your choice is about 19,500 EUR over your budget."
+    assert list(map(str, result.budget_advice)) == [
+        "With smaller reserves, it costs about 38,700 EUR.",
+        "“No automatic restart” fits your budget with trade-offs.",
+    ]
     assert [str(note) for note in result.selected.price_notes] == ["From 38,700 with smaller reserves"]
     raised = choices_for(selectable.projects["cheapest"]).result.selected
     assert (raised.key, raised.estimate.total_net) == ("lossless", result.selected.lowest.estimate.total_net)

@@ -106,12 +106,13 @@ def check_budget_bar(selectable):
     shown = [selected.estimate.rounded - selected.estimate.budget_net]
     if selected.lowest is not None:
         shown.append(selected.lowest.estimate.rounded)
-    assert re.findall(r"\d[\d,]*", str(result.shortfall)) == [f"{amount:,.0f}" for amount in shown]
+    sentences = " ".join(map(str, (result.shortfall, *result.budget_advice)))
+    assert re.findall(r"\d[\d,]*", sentences) == [f"{amount:,.0f}" for amount in shown]
     raised = sized(selectable.projects["cheapest"])
     assert raised.offer_total_net <= raised.budget_net
     assert raised.offer_total_net == (selected.lowest or selected).estimate.total_net
     assert achieved_failure_level(raised.chosen) == achieved_failure_level(selected.design)
-    assert all(way.estimate.fits for way in result.concessions)
+    assert all(way.estimate.fits and way.column.estimate == way.estimate for way in result.concessions)
     if fitting := [place.key for place in result.backups if place.estimate.fits]:
         assert result.concessions[0].key in fitting
 

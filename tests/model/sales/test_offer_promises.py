@@ -245,24 +245,25 @@ def choice(title, total, lowest=None):
 
 
 @pytest.mark.parametrize(
-    ("selected", "others", "start"),
+    ("selected", "others", "fitting"),
     [
-        (choice("Three", 42_000), [choice("One", 10_000), choice("Two", 25_000)], "“Two” fits your budget. "),
+        (choice("Three", 42_000), [choice("One", 10_000), choice("Two", 25_000)], ["“Two” fits your budget."]),
         (
             choice("Three", 42_000),
             [choice("One", 31_000, 9000), choice("Two", 35_000, 29_000)],
-            "“Two” fits your budget with",
+            ["“Two” fits your budget with trade-offs."],
         ),
-        (choice("Three", 42_000, 29_000), [choice("Two", 35_000, 29_000)], "Your choice"),
-        (choice("Three", 42_000), [choice("Two", 35_000, 31_000)], "Your choice"),
+        (choice("Three", 42_000, 29_000), [choice("Two", 35_000, 29_000)], []),
+        (choice("Three", 42_000), [choice("Two", 35_000, 31_000)], []),
     ],
 )
-def test_a_short_budget_names_its_gap_and_the_best_choice_that_fits(selected, others, start):
-    shortfall = str(SelfAssessment(selected, (*others, selected)).shortfall)
-    assert shortfall.startswith(start)
-    assert "12,000 EUR over" in shortfall
+def test_a_short_budget_names_its_gap_and_the_best_choice_that_fits(selected, others, fitting):
+    result = SelfAssessment(selected, (*others, selected))
+    assert str(result.shortfall) == "Your choice is about 12,000 EUR over your budget."
+    advice = list(map(str, result.budget_advice))
+    assert [sentence for sentence in advice if "fits" in sentence] == fitting
     has_lowest = selected.lowest is not None
-    assert ("29,000" in shortfall, bool(selected.price_notes)) == (has_lowest, has_lowest)
+    assert ("29,000" in " ".join(advice), bool(selected.price_notes)) == (has_lowest, has_lowest)
 
 
 def test_a_choice_within_the_budget_has_no_shortfall():

@@ -186,9 +186,8 @@ def test_a_choice_changes_the_project(customer: Person) -> None:
     before = customer.session.project
     prices = show_choices(customer)
     verdict = customer.found(QLabel, "budget-verdict")
-    assert "EUR over your budget. With smaller reserves" in verdict.text()
-    lowest = re.findall(r"[\d,]+(?= EUR)", verdict.text())[-1]
-    assert f"From {lowest} with smaller reserves" in customer.words()
+    assert re.fullmatch(r"Your choice is about [\d,]+ EUR over your budget\.", verdict.text())
+    assert re.search(r"From [\d,]+ with smaller reserves", customer.words())
     assert customer.window.view.stack.currentWidget().verticalScrollBar().value() == 0
     for key, price in zip(("basic", "takeover"), prices, strict=False):
         customer.click(customer.found(QPushButton, f"choose-{key}"))
@@ -208,6 +207,21 @@ def test_a_choice_changes_the_project(customer: Person) -> None:
     customer.click(customer.found(QPushButton, "choose-cheapest"))
     show_choices(customer)
     assert 34_000 < customer.session.offer_total() <= customer.session.project.budget.net
+
+
+def test_the_option_that_fits_is_a_column_whose_price_comes_true(customer: Person) -> None:
+    enter_server_count(customer, 12)
+    customer.fill("budget.net", "25000")
+    customer.go(StepId.DESIGN)
+    show_choices(customer)
+    page = customer.window.view.stack.currentWidget()
+    (option,) = page.shown.result.fitting_options
+    assert len(page.budget.findChildren(QPushButton)) == 1
+    assert "Backups: To a provider." in customer.words()
+    customer.click(page.columns.findChild(QPushButton, f"choose-{option.key}"))
+    show_choices(customer)
+    assert customer.session.offer_total() == option.estimate.total_net <= 25_000
+    assert page.shown.result.selected.title == option.title
 
 
 def test_a_new_budget_releases_the_servers_that_a_choice_has_kept(customer: Person) -> None:

@@ -49,6 +49,7 @@ from wizard.documents.offer.titles import eyebrow_text
 from wizard.model.labels.names import join_texts
 from wizard.model.results.deal_facts import design_facts
 from wizard.model.results.failures import NO_PROMISE_NOTICE
+from wizard.model.results.server_failure import ServerFailure
 from wizard.model.sales.self_assessment import DesignChoice, SelfAssessment
 from wizard.model.values.text import Text
 
@@ -131,11 +132,21 @@ def _budget_notes(source: DocumentSource, result: SelfAssessment) -> Iterator[Bl
         yield Paragraph(" ".join(map(render, notes)), "small")
     if result.shortfall is None:
         return
-    texts = []
-    for way in result.concessions:
-        texts.append(Text("“{title}”: {price}.", title=way.text, price=way.estimate.price))
-        texts += filter(None, [way.consequence])
+    texts = list(result.budget_advice)
+    for option in result.fitting_options:
+        texts += _describe_fitting_option(option)
     yield NoteBlock("warning", render(result.shortfall), " ".join(map(render, texts)))
+
+
+def _describe_fitting_option(option: DesignChoice) -> Iterator[Text]:
+    """Yield the option's column as sentences, since the table has no room for it."""
+    text = Text("“{title}” costs {price} with these changes:") if option.conditions else Text("“{title}”: {price}.")
+    yield text.filled(title=option.title, price=option.estimate.price)
+    yield from option.conditions
+    if option.note is not None:
+        yield Text("{text}.", text=option.note)
+    if option.design is not None and option.design.has_nodes:
+        yield Text("If a server fails: {effect}", effect=ServerFailure.of(option.design).data_loss)
 
 
 def _choice_table(source: DocumentSource, result: SelfAssessment) -> Table:

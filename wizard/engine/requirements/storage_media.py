@@ -51,6 +51,17 @@ def groups_with_open_medium(guests: GuestSummary, rules: Rulebook) -> tuple[Gues
     return _large_and_quiet(guests, min_bytes, rules)
 
 
+def groups_to_offer_hard_disks(guests: GuestSummary, rules: Rulebook) -> tuple[GuestGroup, ...]:
+    """Return the large groups that are on flash only by assumption. Those with SQL Server are no file servers."""
+    from_bytes = rules("storage.disk_from")
+    on_flash = (group for group in groups_with_open_medium(guests, rules) if group.disk < from_bytes)
+    return tuple(group for group in on_flash if not _runs_sql_server(group))
+
+
+def _runs_sql_server(group: GuestGroup) -> bool:
+    return any(software.startswith("sql-server") for software in group.software)
+
+
 def _large_and_quiet(guests: GuestSummary, min_bytes: int, rules: Rulebook) -> tuple[GuestGroup, ...]:
     max_iops = rules.whole("storage.disk_iops")
     if guests.max_disk_bytes < min_bytes:
