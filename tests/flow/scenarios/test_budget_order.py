@@ -51,11 +51,11 @@ def test_the_page_and_the_list_of_steps_name_one_shortfall():
         assert str(describe_verdict(deal.assessment, answer.totals)).startswith(f"The offer costs {amount} more")
 
 
-def test_the_minimum_marks_its_support_level_and_its_full_storage():
+def test_the_minimum_marks_its_support_level_and_its_full_memory():
     recommended, minimum = budget_table(deal_of(60)).values()
     assert (recommended["Subscription"], minimum["Subscription"]) == (["Standard"], ["!Basic"])
     assert not any(line.startswith("!") for lines in recommended.values() for line in lines)
-    assert any(line.startswith("!Storage") for line in minimum["Highest utilisation"])
+    assert minimum["Highest utilisation"][0].startswith("!Memory 9")
 
 
 @pytest.mark.parametrize("is_fitted", [False, True])

@@ -27,7 +27,7 @@ def test_a_row_leaves_the_table_only_if_all_columns_are_known_and_equal():
     def shared(designs):
         return [str(row.label) for row in decision_rows(designs, deal.design, deal.assessment) if row.is_shared]
 
-    assert "Node failure" in shared([deal.design, other])
+    assert "Site failure" in shared([deal.design, other])
     assert "Nodes" not in shared([deal.design, other])
     assert shared([deal.design, deal.design, None]) == []
     assert shared([deal.design]) == []
@@ -45,7 +45,7 @@ def test_the_standby_site_has_a_row_that_says_when_it_is_given_up():
     deal = with_budget(deal_with_standby_server(56), 62)
     offered, *_, last = budget_table(deal).values()
     (site,) = (name for name, lines in last.items() if lines == ["!No servers"])
-    assert offered[site][0].startswith("1\xa0node")
+    assert offered[site][0] == "3 nodes with Ceph"
     assert last["Site failure"][0] == "!Restore to new servers"
 
 
