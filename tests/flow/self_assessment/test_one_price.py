@@ -108,5 +108,5 @@ def test_a_cheaper_column_says_why_it_has_more_room():
     project = with_main_layout(with_staff_size(new_project(), "medium", ENGLISH), "rooms", ENGLISH)
     choices = choices_of(Deal(project)).result.choices
     reasons = {choice.key: describe_greater_room(choice, choices) for choice in choices}
-    assert str(reasons["smaller"]).startswith("It has more room because")
+    assert str(reasons["smaller"]).startswith("It has more room than a dearer choice, because")
     assert reasons["lossless"] is None

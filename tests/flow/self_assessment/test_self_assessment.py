@@ -121,7 +121,7 @@ def test_a_low_budget_gets_the_relaxations_of_expert_mode_on_paper_too() -> None
     assert [choice.estimate.fits for choice in result.choices] == [True, False, False]
     assert result.selected.key == "lossless", "a budget that cannot be met lowers nothing"
     (way,) = result.concessions
-    assert str(way.column.title) == "Automatic restart, some data loss"
+    assert str(way.column.title) == "Automatic restart, some data loss, with savings"
     assert str(way.column.price_notes[0]) == "Backups: To a provider.", "a tile of the page comes first"
     check_selecting_gives_the_shown_price(selectable)
     assert [str(problem.text) for problem in PLAIN_STEPS[1].problems(project, assessment)] == ["Budget: not enough"]

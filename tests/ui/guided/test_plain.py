@@ -221,7 +221,7 @@ def test_the_option_that_fits_is_a_column_whose_price_comes_true(customer: Perso
     customer.click(page.columns.findChild(QPushButton, f"choose-{option.key}"))
     show_choices(customer)
     assert customer.session.offer_total() == option.estimate.total_net <= 25_000
-    assert page.shown.result.selected.title == option.title
+    assert f"{page.shown.result.selected.title}, with savings" == str(option.title)
 
 
 def test_a_new_budget_releases_the_servers_that_a_choice_has_kept(customer: Person) -> None:
