@@ -75,3 +75,24 @@ def test_each_trade_off_marks_a_line(seed):
         lines = [line for lines in read_column(rows, number).values() for line in lines]
         marked = ", ".join(line for line in lines if line.startswith("!")).split(", ")
         assert len([phrase for phrase in marked if phrase]) >= len(offered_concessions(card.change.assessment))
+
+
+def test_a_standby_site_states_its_own_utilisation():
+    deal = deal_with_standby_server(56)
+    standby = deal.design.per_site[-1].design
+    memory = standby.compute.memory_needed_bytes / standby.compute.memory_available_bytes
+    storage = standby.storage.needed_bytes / standby.storage.usable_bytes
+    line = next(iter(budget_table(deal).values()))["Highest utilisation"][-1]
+    assert int(line.split("(standby site) ")[1].rstrip("% \xa0")) >= round(100 * max(memory, storage))
+
+
+def test_a_full_backup_server_is_marked_in_the_row_of_the_backup():
+    lowered = 0
+    for gib in (2000, 4000, 6000, 8000):
+        deal = deal_of(workload__groups=vm_groups((20, 2, 8, 100), (1, 4, 16, gib)))
+        *_, answer = answer_budget(deal.pricer)
+        facts = [str(deviation.text) for deviation in answer.cards[-1].change.design.deviations]
+        is_full = any(fact.startswith("A backup server has") and "of backups" in fact for fact in facts)
+        assert ("!less spare storage" in list(budget_table(deal).values())[-1]["Backup"]) == is_full
+        lowered += is_full
+    assert lowered

@@ -109,6 +109,8 @@ class Deviation:
     """Whether a pin or the vendor's range of cards forces it, so that it does not count against the topology."""
     sites: Annotated[tuple[int, ...], Field(exclude=True)] = field(default=(), compare=False)
     """The indices of the clusters that ``text`` names; empty if it concerns the whole design."""
+    is_of_backup: Annotated[bool, Field(exclude=True)] = field(default=False, compare=False)
+    """Whether it concerns the backup, and not the nodes."""
 
     @property
     def fact(self) -> Text:
