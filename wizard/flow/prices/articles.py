@@ -5,11 +5,13 @@ from __future__ import annotations
 from typing import Final
 
 from wizard.importers.part_descriptions import server_maker_of
+from wizard.importers.used_stock import with_used_mark
 from wizard.model.imported.price_list import PriceRow
 from wizard.model.parts.catalogue import PRODUCT_CLASS_PATTERN, Part
 from wizard.model.parts.counterparts import number_digest
 from wizard.persistence.catalogues import bundled_catalogue
 
+_MAX_USED_NAME_LENGTH: Final = 250
 _NO_MAKER: Final = frozenset(
     {"generic", "generisch", "various", "diverse", "other", "sonstige", "unknown", "unbekannt", "oem", "noname", "ka"}
 )
@@ -55,8 +57,11 @@ def repeats_name(part: Part, row: PriceRow) -> bool:
 
 
 def product_name(row: PriceRow) -> str:
-    """Return a row's description, with its manufacturer."""
-    return row.text if normalise_name(row.maker) in normalise_name(row.text) else f"{row.maker} {row.text}"
+    """Return a row's description, with its manufacturer and the condition of a used product."""
+    name = row.text if normalise_name(row.maker) in normalise_name(row.text) else f"{row.maker} {row.text}"
+    if row.used_mark:  # A long name is shortened, which must not cut off the condition.
+        name = with_used_mark(name[:_MAX_USED_NAME_LENGTH], row.used_mark) if name.strip() else row.part
+    return name
 
 
 def server_maker_in(cell: str) -> str:

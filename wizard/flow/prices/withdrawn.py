@@ -4,9 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Sequence, Set
 
-from wizard.flow.prices.articles import with_part_fields
+from wizard.flow.prices.articles import normalise_name, with_part_fields
+from wizard.importers.used_stock import with_used_mark
+from wizard.model.imported.price_list import PriceRow
 from wizard.model.labels.names import abbreviate_names
 from wizard.model.parts.catalogue import Catalogue, Part
+from wizard.model.parts.counterparts import number_digest
 from wizard.model.parts.price_mapping import PriceMapping
 from wizard.model.values.text import Text
 
@@ -20,6 +23,22 @@ def missing_parts(catalogue: Catalogue, mapping: PriceMapping, mentioned: Set[st
     return tuple(part for part in parts if part is not None and part.available and part.price.is_own)
 
 
+def parts_marked_as_used(missing: Sequence[Part], rows: Sequence[PriceRow], mapping: PriceMapping) -> list[Part]:
+    """Return the missing parts that the list now has as used products. Earlier releases imported those as new."""
+    numbers = set()
+    for row in rows:
+        if row.used_mark:
+            mark = with_used_mark("", row.used_mark)
+            numbers |= {normalise_name(key.removesuffix(mark)) for key in (row.part, row.supplier_number) if key}
+    aliased = {part_id for key, part_id in mapping.aliases.items() if normalise_name(key) in numbers}
+    digests = set(map(number_digest, numbers))
+    return [
+        part
+        for part in missing
+        if part.id in aliased or normalise_name(part.number) in numbers or part.supplier_digest in digests
+    ]
+
+
 def _earlier_list(catalogue: Catalogue, mapping: PriceMapping) -> PriceMapping:
     return next((other for other in catalogue.price_lists if other.headings == mapping.headings), PriceMapping())
 
@@ -30,12 +49,12 @@ def _parts_of(mapping: PriceMapping) -> tuple[str, ...]:
 
 
 def with_listed_parts(
-    catalogue: Catalogue, mapping: PriceMapping, priced: Sequence[str], missing: Sequence[Part]
+    catalogue: Catalogue, mapping: PriceMapping, priced: Sequence[str], gone: Sequence[Part]
 ) -> Catalogue:
-    """Return a catalogue that remembers a list. A complete one withdraws the missing parts until they are back."""
+    """Return a catalogue that remembers a list. The parts that are gone are withdrawn until they are back."""
     earlier = _earlier_list(catalogue, mapping)
     returned = set(earlier.withdrawn).intersection(priced)
-    leaving = [part.id for part in missing if mapping.is_complete]
+    leaving = [part.id for part in gone]
     withdrawn = (*(part_id for part_id in earlier.withdrawn if part_id not in returned), *leaving)
     listed = tuple(dict.fromkeys((*earlier.listed, *priced)))
     catalogue = catalogue.with_price_list(mapping.model_copy(update={"listed": listed, "withdrawn": withdrawn}))
@@ -55,3 +74,11 @@ def describe_missing(parts: Sequence[Part]) -> Text | None:
         return None
     names = abbreviate_names([(part.sold_as or part.full_name)[:60] for part in parts])
     return Text("{n:part is|parts are} no longer in the list: {names}", n=len(parts), names=names)
+
+
+def describe_marked_as_used(parts: Sequence[Part]) -> Text | None:
+    """Return the names of the parts that are withdrawn because they are not new."""
+    if not parts:
+        return None
+    text = Text("These parts were imported as new, but the list marks them as used, so they are withdrawn: {names}")
+    return text.filled(names=abbreviate_names([part.full_name[:60] for part in parts]))
