@@ -20,7 +20,7 @@ from tests.support.importers import books
 from tests.support.ui.person import has_pending_steps
 from tests.support.ui.waiting import wait_while
 from wizard.flow.guided.steps import WIZARD_STEPS, StepId
-from wizard.flow.project.examples import PROJECT_TEMPLATES
+from wizard.flow.project.examples import PROJECT_TEMPLATES, sample_files
 from wizard.model.inputs.project import Project
 from wizard.model.parts.topology import Topology
 from wizard.persistence.projects import write_project
@@ -187,7 +187,8 @@ def measure_prices_tool(timer: ActionTimer, tool: ToolDialog, visit: str) -> Non
     model = tool.parts.model
     timer.do(f"tools, prices: a cell, {visit}", lambda: model.setData(model.index(3, 5), "1"))
     timer.do(f"tools, prices: undo, {visit}", tool.editor.undo)
-    timer.do(f"tools, prices: a list, {visit}", lambda: tool.show_page(1))
+    timer.do(f"tools, prices: a list, {visit}", lambda: tool.load_file(sample_files()["sample-prices.csv"]))
+    timer.do(f"tools, prices: back to the parts, {visit}", tool.reject)
 
 
 def measure_language_theme_and_mode(timer: ActionTimer) -> None:

@@ -9,6 +9,7 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication
 
 from tests.support.ui.person import Person
+from wizard.ui.prices.price_rows import OUTCOME_LABELS
 from wizard.ui.prices.tool import PricesTool
 from wizard.ui.widgets.base import ComboBox
 
@@ -47,8 +48,9 @@ def part_cell_text(tool: PricesTool, id: str, column: str) -> str:
 
 
 def report_rows(tool: PricesTool) -> list[tuple[str, str]]:
-    model = tool.price_list.report.table.model()
-    return [(model.index(row, 1).data(), model.index(row, 5).data()) for row in range(model.rowCount())]
+    """Return the part number and the outcome of each row that is shown."""
+    rows = tool.price_list.report.table.records.all_records()
+    return [(row.row.part, str(OUTCOME_LABELS[row.kind])) for row in rows]
 
 
 def choose_by_data(combo: ComboBox, data: object) -> None:

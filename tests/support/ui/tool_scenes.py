@@ -66,9 +66,6 @@ def _prices_states(window: MainWindow) -> Iterator[tuple[str, ToolDialog]]:
     model.setData(model.index(1, 5), "abc")
     wait_for_tool(tool)
     yield "prices", tool
-    tool.show_page(1)
-    wait_for_tool(tool)
-    yield "price-list-empty", tool
     with tempfile.TemporaryDirectory() as folder:
         path = Path(folder) / "list.csv"
         path.write_text(PRICE_LIST_CSV, encoding="utf-8")

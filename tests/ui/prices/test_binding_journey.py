@@ -194,7 +194,7 @@ def test_a_list_of_three_makers_is_sent_in_21_inputs_and_six_for_a_rate(person, 
 
 def test_the_rate_is_asked_for_where_the_result_would_be_and_a_new_budget_is_in_dollars(person, tmp_path):
     tool = open_list(person, write_list(tmp_path / "list.csv", mixed_rows(), "USD"))
-    assert "makes USD the currency of the catalogue" in tool.price_list.report.summary.text()
+    assert "makes USD the currency of the catalogue" in tool.price_list.report.remarks.text()
     person.click(tool.price_list.use_button)
     person.settle(tool)
     person.click(tool.close_button)
@@ -288,5 +288,5 @@ def test_a_contradiction_is_named_and_a_queried_row_can_be_confirmed(person, tmp
     QTest.keyClick(select_row(tool, "epyc-8224p"), Qt.Key.Key_Space)
     person.click(tool.price_list.use_button)
     person.settle(tool)
-    assert report_rows(tool) == [("epyc-8224p", "Imported"), ("X-1", "Proposed")]
+    assert own_sizer().catalogue.parts["ram-rdimm-32"].price.indicative
     assert own_sizer().catalogue.parts["epyc-8224p"].price.net == Decimal("0.01")

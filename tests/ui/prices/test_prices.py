@@ -76,7 +76,6 @@ def test_a_price_list_cannot_be_used_until_its_doubts_are_settled(open_window: O
     )
     person = open_window(answers=fakes.Answers(listing=listing))
     tool = open_prices_tool(person)
-    person.click(person.found(QPushButton, "tab-list"))
     person.click(person.found(QPushButton, "choose-list"))
     person.settle(tool)
     for term, answer in (("currency", "EUR"), ("tax_percent", "20")):
@@ -94,19 +93,18 @@ def test_a_price_list_cannot_be_used_until_its_doubts_are_settled(open_window: O
 def test_a_price_list_is_previewed_before_anything_is_saved(open_window: OpenWindow, listing: Path) -> None:
     person = open_window(answers=fakes.Answers(listing=listing))
     tool = open_prices_tool(person)
-    person.click(person.found(QPushButton, "tab-list"))
     person.click(person.found(QPushButton, "choose-list"))
     person.settle(tool)
     person.click(person.found(QPushButton, "list-columns"))
     assert person.found(ComboBox, "meaning-Artikelnummer").currentText() == "Part number"
     assert f"its heading. {PART_ID}, 4711" in person.found(ComboBox, "meaning-Artikelnummer").accessibleDescription()
     assert report_rows(tool) == [
-        (PART_ID, "Imported"),
-        ("4711", "Unknown part"),
         ("am5-1u", "Price missing"),
         (PART_ID, "Duplicate row"),
         ("boot-m2-480gb", "Unknown currency"),
         ("ssd-sata-ri-0.96tb", "Unreadable"),
+        (PART_ID, "Imported"),
+        ("4711", "Unknown part"),
     ]
     assert tool.price_list.report.summary.text().startswith("1 of 6 rows will be used · 1 price changes")
     choose_by_data(tool.price_list.report.kind_combo, "unknown-part")
@@ -169,14 +167,14 @@ def test_column_mapping_aliases_and_markup_are_saved_and_reused(open_window: Ope
     assert (PART_ID, "Price missing") in report_rows(tool), "without the column of the list price there is no price"
     map_column(person, "Listenpreis", "List price")
     assert "as you specified" in person.found(ComboBox, "meaning-Listenpreis").accessibleDescription()
-    form.term_fields["markup_percent"].control.setFocus()
+    form.markup.control.setFocus()
     person.write("12.5x")
-    assert "not a number" in form.term_fields["markup_percent"].message
+    assert "not a number" in form.markup.message
     assert form.mapping.markup_percent is None, "the valid start of an invalid entry does not count"
     person.press("Backspace")
     person.settle(tool)
     report = tool.price_list.report
-    report.table.selectRow(1)
+    report.table.selectRow(report_rows(tool).index(("4711", "Unknown part")))
     choose_by_data(report.assignment.group_combo, "memory")
     choose_by_data(report.assignment.part_combo, "ram-udimm-48")
     person.click(report.assignment.button)
@@ -286,14 +284,13 @@ def test_reading_can_be_cancelled_and_the_tool_closed_meanwhile(open_window: Ope
     person.qtbot.waitUntil(tool.busy_bar.isVisible)
     person.click(tool.busy_bar.cancel_button)
     assert not tool.busy_bar.isVisible()
+    assert tool.parts.isVisible()
     tool.handle_files([listing])
-    person.press("Esc")
+    person.qtbot.waitUntil(tool.busy_bar.isVisible)
+    tool.close()
     assert person.window.tools.current is None
     gate.set()
     reopened = open_prices_tool(person)
-    reopened.show_page(1)
-    person.settle(reopened)
-    assert report_rows(reopened) == []
     reopened.handle_files([listing])
     person.settle(reopened)
     assert len(report_rows(reopened)) == 6
@@ -551,7 +548,7 @@ def test_the_window_names_the_estimate_that_remains_after_an_import(open_window:
     person = open_window(app.build_services())
     person.session.open(read_project(Path("tests/data/deals/branch-shop.json")), None)
     person.wait()
-    person.window.tools.open_price_list(path, for_one_list=True)
+    person.window.tools.open_price_list(path)
     person.settle(person.window.tools.current)
     person.click(person.found(QPushButton, "use-prices"))
     person.wait()

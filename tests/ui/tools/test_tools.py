@@ -10,7 +10,7 @@ import pytest
 from PySide6.QtCore import QMimeData, QPoint, Qt, QUrl
 from PySide6.QtGui import QAccessible, QDropEvent
 from PySide6.QtTest import QTest
-from PySide6.QtWidgets import QApplication, QPushButton
+from PySide6.QtWidgets import QApplication
 
 from tests.support.ui import fakes
 from tests.support.ui.at_offer import EXAMPLE
@@ -20,7 +20,6 @@ from wizard.app import build_services
 from wizard.persistence.projects import read_project
 from wizard.ui.branding.tool import BrandingTool
 from wizard.ui.files.dialogs import UnsavedChoice
-from wizard.ui.prices.price_list import PriceListPage
 from wizard.ui.prices.tool import PricesTool
 from wizard.ui.tender.tool import TenderTool
 from wizard.ui.tools.tool import ToolDialog
@@ -161,21 +160,3 @@ def test_a_list_dropped_while_the_tender_tool_is_built_is_read(open_window: Open
     person.rest()
     assert len(tool.shown.answers) == 5
     tool.cancel()
-
-
-@pytest.mark.slow
-def test_searching_parts_cancels_building_the_price_list_page(open_window: OpenWindow) -> None:
-    person = open_window()
-    tool = cast("PricesTool", start_opening_tool(person, "P"))
-    wait_until_idle(person, tool)
-    QTest.mouseClick(person.found(QPushButton, "tab-list"), Qt.MouseButton.LeftButton)
-    QApplication.processEvents()
-    assert tool.parts.isVisible(), "it stays until the other one is made"
-    QTest.keyClick(person.focus(), Qt.Key.Key_F, Qt.KeyboardModifier.ControlModifier)
-    wait_until_idle(person, tool)
-    assert tool.pages.currentWidget() is tool.parts
-    assert person.focus() is tool.parts.search
-    assert not [page for page in tool.findChildren(PriceListPage) if page.isVisible()]
-    person.click(person.found(QPushButton, "tab-list"))
-    wait_until_idle(person, tool)
-    assert tool.price_list.invitation.isVisible()

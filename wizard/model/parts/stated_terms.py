@@ -45,6 +45,8 @@ class TermInUse(NamedTuple):
     term: Term
     value: Text
     origin: Text
+    certainty: Literal["stated", "assumed", "partly-assumed", "unclear"] = "stated"
+    """A term that the user has entered counts as stated."""
 
 
 class TermsInUse(NamedTuple):

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from datetime import date, timedelta
+from datetime import timedelta
 from decimal import Decimal
 from functools import partial
 from typing import Any, Final, get_args
@@ -17,11 +17,14 @@ from wizard.flow.offer.subscription_prices import (
     list_amount,
     listed_subscriptions,
 )
+from wizard.flow.prices.effect import catalogue_effect
 from wizard.flow.prices.part_edits import renew_subscription_prices, reseller_discount
 from wizard.model.labels.names import join_texts
 from wizard.model.parts.catalogue import Catalogue, Subscription
 from wizard.model.values.faults import InputFault
 from wizard.model.values.text import Text
+from wizard.ui.offer.price_effect import PriceEffectLabel
+from wizard.ui.state.session import Session
 from wizard.ui.text import i18n
 from wizard.ui.text.i18n import localise, tr
 from wizard.ui.text.parsers import INPUT_ERRORS, DateCodec, FieldCodec, MoneyCodec, describe_input_error
@@ -46,7 +49,7 @@ class SubscriptionForm(QDialog):
     """Proxmox's list prices and their last day. Saving it unchanged renews the prices as they are."""
 
     def __init__(
-        self, catalogue: Catalogue, today: date, save: Callable[[CatalogueChange], str], parent: QWidget
+        self, session: Session, catalogue: Catalogue, save: Callable[[CatalogueChange], str], parent: QWidget
     ) -> None:
         """``save`` applies the renewal, and returns the reason if that fails."""
         super().__init__(parent)
@@ -54,9 +57,10 @@ class SubscriptionForm(QDialog):
         self.setWindowTitle(localise(RENEW_SUBSCRIPTIONS))
         self.setAccessibleName(self.windowTitle())
         self._catalogue = catalogue
-        self._today = today
+        self._today = session.services.today()
         self._save = save
         self.amounts: dict[str, LineEdit] = {}
+        self.effect = PriceEffectLabel(session)
         self.error = create_label("", "error", wrap=True)
         self.error.hide()
         column = QVBoxLayout(self)
@@ -64,10 +68,14 @@ class SubscriptionForm(QDialog):
         column.setSpacing(12)
         column.addWidget(create_label(tr("Enter Proxmox’s current net list prices for one year."), wrap=True))
         column.addLayout(self._build_grid())
-        column.addWidget(create_label(self._describe_effect(), "caption", wrap=True))
+        column.addWidget(create_label(self._describe_derived_prices(), "caption", wrap=True))
         column.addWidget(self.error)
+        column.addWidget(self.effect)
         column.addLayout(self._build_buttons())
         self.finished.connect(self.deleteLater)
+        for field in (*self.amounts.values(), self.last_day):
+            field.textChanged.connect(self._update_effect)
+        self._update_effect()
         if self.amounts:
             self._go_to(next(iter(self.amounts.values())))
 
@@ -101,7 +109,7 @@ class SubscriptionForm(QDialog):
         grid.addWidget(self.last_day, row + 2, 1)
         return grid
 
-    def _describe_effect(self) -> str:
+    def _describe_derived_prices(self) -> str:
         catalogue = self._catalogue
         sentences = [tr("The prices for several sockets are calculated from these.")]
         if (discount := reseller_discount(catalogue)) is not None:
@@ -130,18 +138,31 @@ class SubscriptionForm(QDialog):
         row.addWidget(cancel)
         return row
 
-    def _on_save(self) -> None:
+    def _renewal(self, read: Callable[[LineEdit, FieldCodec], Any]) -> CatalogueChange:
+        amounts: dict[str, Decimal] = {id: read(field, MoneyCodec()) for id, field in self.amounts.items()}
+        last_day = read(self.last_day, DateCodec())
         language = i18n.current_language()
+        return partial(
+            renew_subscription_prices, amounts=amounts, valid_until=last_day, on=self._today, language=language
+        )
+
+    def _update_effect(self) -> None:
+        catalogue = self._catalogue
         try:
-            amounts: dict[str, Decimal] = {id: self._read(field, MoneyCodec()) for id, field in self.amounts.items()}
-            last_day = self._read(self.last_day, DateCodec())
-            renew = partial(
-                renew_subscription_prices, amounts=amounts, valid_until=last_day, on=self._today, language=language
-            )
+            renew = self._renewal(_parse_field)
+        except INPUT_ERRORS:
+            self.effect.calculate(None)
+        else:
+            self.effect.calculate(lambda offer: catalogue_effect(renew(catalogue), offer))
+
+    def _on_save(self) -> None:
+        try:
+            renew = self._renewal(self._read)
             renew(self._catalogue)
         except INPUT_ERRORS as error:
             show_text(self.error, describe_input_error(error))
             return
+        self.effect.accept()
         show_text(self.error, self._save(renew))
         if not self.error.text():
             self.accept()
@@ -149,21 +170,26 @@ class SubscriptionForm(QDialog):
     def _read(self, field: LineEdit, codec: FieldCodec) -> Any:
         """Return a field's value; if it has none, mark the field and raise the reason with its name."""
         try:
-            value = codec.parse(field.text(), i18n.current_language())
-            reason = tr("is missing")
+            value = _parse_field(field, codec)
         except INPUT_ERRORS as error:
-            value = None
-            reason = describe_input_error(error)
-        set_style_property(field, "invalid", value is None)
-        if value is None:
+            set_style_property(field, "invalid", True)
             self._go_to(field)
-            raise InputFault(Text("{place}: {message}", place=field.accessibleName(), message=reason))
+            text = Text("{place}: {message}", place=field.accessibleName(), message=describe_input_error(error))
+            raise InputFault(text) from error
+        set_style_property(field, "invalid", False)
         return value
 
     @staticmethod
     def _go_to(field: LineEdit) -> None:
         field.setFocus()
         field.selectAll()
+
+
+def _parse_field(field: LineEdit, codec: FieldCodec) -> Any:
+    value = codec.parse(field.text(), i18n.current_language())
+    if value is None:
+        raise InputFault(Text("is missing"))
+    return value
 
 
 def _create_field(name: str, title: str, text: str) -> LineEdit:

@@ -89,7 +89,7 @@ class CatalogueTerms(QWidget):
         self._editor.apply_change(extend_prices(self._editor.catalogue, self._today()), Text("Extend prices"))
 
     def _open_renewal(self) -> None:
-        form = SubscriptionForm(self._editor.catalogue, self._today(), self._renew, self.window())
+        form = SubscriptionForm(self._session, self._editor.catalogue, self._renew, self.window())
         form.accepted.connect(self.renewed)
         form.open()
 

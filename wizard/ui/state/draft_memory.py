@@ -8,7 +8,7 @@ from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
 from wizard.flow.drafts.continuation import USE_NEW, ContinuedDraft, HardwareQuestion
-from wizard.flow.drafts.record import record_design, with_recorded_concessions
+from wizard.flow.drafts.record import has_recorded_hardware, record_design, with_recorded_concessions
 from wizard.flow.project.stored_hardware import with_hardware_of
 from wizard.flow.project.text_edits import is_text_edit
 from wizard.model.inputs.project import Project
@@ -36,6 +36,8 @@ class DraftMemory:
         self._assessment: Assessment | None = None
         self._compared: Project | None = None
         """The project that was last compared with its record at the current prices."""
+        self._accepted: ShownDesign | None = None
+        """The hardware to which the user has agreed for the next change of prices."""
 
     @property
     def _note(self) -> _Note:
@@ -78,6 +80,7 @@ class DraftMemory:
         """Begin with the record of a file that was just opened."""
         self._session.history.note = _Note(shown)
         self._question = None
+        self._accepted = None
 
     def forget_question(self) -> None:
         """Take note that the project has no result, and so no design to ask about."""
@@ -86,6 +89,10 @@ class DraftMemory:
     def forget_comparison(self) -> None:
         """Take note that the prices have changed."""
         self._compared = None
+
+    def accept_in_advance(self, design: ShownDesign | None) -> None:
+        """Answer the question that the next change of prices raises, provided that it leads to this hardware."""
+        self._accepted = design
 
     def record_to_inherit(self, edited: Project) -> ShownDesign | None:
         """Return the record that an edit must keep, because it came before the comparison and asks for no hardware."""
@@ -103,6 +110,7 @@ class DraftMemory:
         """Remember what is on screen. It is no edit if the sizing has kept the earlier hardware."""
         session = self._session
         note = self._note
+        has_new_prices = self._compared is None
         is_substituted = draft.project is not session.project
         if is_substituted:
             note = replace(note, unedited=self.stored.project)
@@ -113,6 +121,14 @@ class DraftMemory:
         self._compared = session.project
         if is_substituted:
             session.project_changed.emit()
+        if has_new_prices:
+            self._use_accepted_design()
+
+    def _use_accepted_design(self) -> None:
+        accepted = self._accepted
+        self._accepted = None
+        if accepted is not None and has_recorded_hardware(self._assessment, accepted):
+            self.use_new_design()
 
     def keep_earlier_hardware(self) -> None:
         """Answer the question with the earlier hardware, as one undo step."""

@@ -149,9 +149,11 @@ class ToolDialog(QDialog):
         self._column.addWidget(section, stretch)
         show_immediately(section)
 
-    def add_shortcut(self, keys: str | QKeySequence.StandardKey, handler: Callable[[], None]) -> None:
+    def add_shortcut(self, keys: str | QKeySequence.StandardKey, handler: Callable[[], None]) -> QShortcut:
         """Add a dialog-wide shortcut; until the tool is ready, its keys are buffered like other input."""
-        QShortcut(QKeySequence(keys), self, handler).setEnabled(self.is_ready)
+        shortcut = QShortcut(QKeySequence(keys), self, handler)
+        shortcut.setEnabled(self.is_ready)
+        return shortcut
 
     def open(self) -> None:
         """Show the dialog; keys pressed before it is built are replayed to its first control."""
