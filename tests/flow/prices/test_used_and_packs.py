@@ -4,7 +4,6 @@ from decimal import Decimal
 
 import openpyxl
 import pytest
-from wizard.persistence.rulebook import bundled_rulebook
 
 from tests.support.days import DAY
 from tests.support.deals import deal_of
@@ -20,6 +19,7 @@ from wizard.importers.price_list import open_price_list
 from wizard.model.parts.price_mapping import PriceMapping
 from wizard.model.values.text import ENGLISH
 from wizard.persistence.catalogues import bundled_catalogue
+from wizard.persistence.rulebook import bundled_rulebook
 
 MODULE = "64 GB DDR5-5600 ECC RDIMM"
 DRIVE = "Samsung PM893 1.92TB SATA SSD"
