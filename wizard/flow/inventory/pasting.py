@@ -76,6 +76,7 @@ class PastedTable:
 
     def map_rows(self, column_headings: Mapping[str, str]) -> PastedRows:
         """Return the rows, using the user's column mapping."""
+        from wizard.importers.columns.dittos import fill_from_above
         from wizard.importers.columns.rows import has_letter_header
         from wizard.importers.inventory.column_detection import detect_columns
         from wizard.importers.inventory.doubtful_rows import read_vm_rows
@@ -91,7 +92,7 @@ class PastedTable:
         ):
             # Without a header row, assume the column order of the target table.
             column_headings = dict(zip(self.synonyms, self._table.header, strict=False))
-        columns = detect_columns(self._table, column_headings, self._vocabularies)
+        columns = detect_columns(fill_from_above(self._table), column_headings, self._vocabularies)
         audit = ImportAudit("")
         if _MACHINE_LIST_FIELD in self.synonyms:
             treat_as_hand_kept(columns, column_headings)

@@ -70,11 +70,12 @@ def column_formats(archive: zipfile.ZipFile, part: str, formats: Mapping[int, st
     with archive.open(part) as stream:
         for text in iter_xml_chunks(stream):
             found.update(filled_cell.findall(text))
-    columns = {(_column_number(letters.decode()), formats[int(style)]) for letters, style in found}
+    columns = {(column_number(letters.decode()), formats[int(style)]) for letters, style in found}
     return sorted(columns)[:_MAX_FORMATTED_COLUMNS]
 
 
-def _column_number(letters: str) -> int:
+def column_number(letters: str) -> int:
+    """Return the number of a column such as “AB”, counted from 0."""
     number = 0
     for letter in letters:
         number = number * len(ascii_uppercase) + ascii_uppercase.index(letter) + 1

@@ -15,7 +15,7 @@ from pathlib import Path
 from queue import Empty, SimpleQueue
 from threading import Thread
 from time import monotonic
-from typing import Any, Final
+from typing import Any, Final, NamedTuple
 
 from wizard.checkpoint import checkpoint, with_checkpoints
 from wizard.importers.files import csvtext, limits, worker
@@ -40,6 +40,14 @@ _EXCERPT_CHARS: Final = 40
 """Number of characters quoted from a text that no format recognises."""
 
 
+class MergedCells(NamedTuple):
+    """Cells that are merged over several rows. The value is in the first row of the column, counted from 0."""
+
+    column: int
+    first_row: int
+    last_row: int
+
+
 @dataclass(frozen=True)
 class RawTable:
     """A sheet or CSV file: a header and the non-empty rows, each with its row number in the file."""
@@ -60,6 +68,9 @@ class RawTable:
     """The letterheads and footers of a PDF's pages, which are not among the surroundings."""
     counts_bare_names: bool = False
     """Whether a row with only a name is a VM, because a form asks for one row for each. Otherwise, it is a title."""
+    merged_ranges: tuple[MergedCells, ...] = ()
+    filled_cells: Mapping[int, Mapping[int, MergedCells | None]] = field(default_factory=dict)
+    """The cells that were given the value above, by row and column: with their range, or None for a ditto mark."""
 
 
 @dataclass(frozen=True)
@@ -291,7 +302,9 @@ def _build_source(path: Path, messages: Iterable[dict[str, Any]]) -> ImportSourc
     hidden_sheets: set[str] = set()
     struck: dict[str, list[int]] = {}
     formats: dict[str, list[tuple[int, str]]] = {}
+    merged: dict[str, list[list[int]]] = {}
     for message in messages:
+        merged.update(message.get("merged", {}))
         formats.update(message.get("formats", {}))
         struck.update(message.get("struck", {}))
         hidden_sheets.update(message.get("hidden_sheets", ()))
@@ -306,6 +319,7 @@ def _build_source(path: Path, messages: Iterable[dict[str, Any]]) -> ImportSourc
         table = build_table(name, enumerate(rows, 1))
         number_formats = tuple((column, code) for column, code in formats.get(name, ()))
         table = replace(table, is_hidden=name in hidden_sheets, number_formats=number_formats)
+        table = replace(table, merged_ranges=tuple(map(MergedCells._make, merged.get(name, ()))))
         table = _note_rows(table, hidden, Text("hidden or filtered rows, still counted: {count}; rows {rows}"))
         table = _note_rows(
             table, struck.get(name, ()), Text("rows with struck-through cells, still counted: {count}; rows {rows}")

@@ -17,6 +17,7 @@ from typing import IO, Any, NamedTuple
 from unicodedata import normalize
 
 from wizard.importers.files import limits
+from wizard.importers.files.cell_styles import column_number
 from wizard.importers.files.possessive import optional, repeated
 
 _CHUNK_BYTES = 1 << 19
@@ -24,6 +25,8 @@ _MAX_COLUMNS = 300
 _ROW_END = b"</row>"
 _COLUMN_REFERENCE = re.compile(rb'<c r="([A-Z]{1,2})\d')
 _HIDDEN = re.compile(rb'hidden="(?:1|true)"')
+_MERGED_RANGE = re.compile(rb'<mergeCell ref="([A-Z]{1,3})(\d{1,7}):[A-Z]{1,3}(\d{1,7})"')
+"""The first column, and the first and last row, in ``<mergeCell ref="E2:E13"/>``."""
 _ESCAPED = re.compile(r"_x[0-9A-Fa-f]{4}_")
 _SHARED_STRING = re.compile(r"<si><t[^<>]*+(?:(?<=/)>|>([^<]*+)</t>)</si>")
 """A string without formatting, such as ``<si><t>web01</t></si>`` or the empty ``<si><t/></si>``."""
@@ -68,6 +71,12 @@ class FastXlsxReader:
             _is_plain(joined) and max(map(len, self._strings), default=0) <= limits.CELL_CHARACTERS
         )
         self._date_styles = _find_date_styles(book)
+        self._sheet_end = b""
+
+    def merged_ranges(self) -> Iterator[tuple[int, int, int]]:
+        """Yield the column and the first and last row of each merged range in the sheet that was read last."""
+        for match in _MERGED_RANGE.finditer(self._sheet_end):
+            yield column_number(match[1].decode()), int(match[2]), int(match[3])
 
     def iter_batches(self, part: str, skipped: Collection[int]) -> Iterator[RowBatch]:
         """Yield the rows of a sheet in batches, without the ``skipped`` columns.
@@ -87,6 +96,7 @@ class FastXlsxReader:
                 matches = pattern.findall(text)
                 if len(matches) != text.count(b"<row "):
                     raise UnusualError
+                self._sheet_end = text  # Merged ranges follow the last row, so they need no second pass.
                 if not matches:
                     continue
                 numbers, attributes, *cells = zip(*matches, strict=True)

@@ -7,6 +7,7 @@ from dataclasses import dataclass, replace
 from functools import partial
 
 from wizard.importers.columns.byte_sizes import has_several_figures
+from wizard.importers.columns.dittos import fill_from_above
 from wizard.importers.columns.headings import GUEST_HEADINGS, match_headings
 from wizard.importers.columns.rows import split_host_rows, split_machine_lists
 from wizard.importers.files.tables import ImportSource, RawTable
@@ -97,7 +98,7 @@ def _detect_parts(block: RawTable, source: ImportSource) -> Iterator[ColumnDetec
     """Yield the columns of a list's VMs, and of the hosts among its rows."""
     overrides = source.column_overrides
     detect = partial(detect_columns, overrides=overrides, vocabularies=(GUEST_HEADINGS, source.own_headings))
-    parts = split_host_rows(block)
+    parts = split_host_rows(fill_from_above(block))
     if overrides.get("host_rows") == "hosts":
         parts = [*split_off_hosts(detect(parts[0])), *parts[1:]]
     return (detect(part) for part in parts if part.rows)

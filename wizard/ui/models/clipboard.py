@@ -6,7 +6,7 @@ import re
 from collections.abc import Iterable, Sequence
 from typing import Final
 
-from wizard.importers.files.csvtext import parse_aligned_table
+from wizard.importers.files.csvtext import parse_aligned_table, quote_ditto_marks
 
 _CELL_PATTERN: Final = re.compile(r'"((?:[^"]|"")*)"(?=[\t\n]|$)|([^\t\n]*)')
 """One tab-separated cell, quoted if it has a tab or line break. Unquoted cells may contain quotes."""
@@ -28,7 +28,7 @@ def parse_clipboard_table(text: str) -> list[tuple[str, ...]]:
     if "\t" not in text and (records := parse_aligned_table(text)):
         lines = [[str(cell) for cell in record] for record in records]
     else:
-        lines = _split_cells(text)
+        lines = _split_cells(quote_ditto_marks(text, "\t"))
     return [tuple(cells) for cells in lines if any(cell.strip() for cell in cells)]
 
 
