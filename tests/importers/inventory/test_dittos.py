@@ -8,6 +8,7 @@ from openpyxl import Workbook
 from tests.support.importers.reading import notes, read, totals
 from tests.support.importers.typed_sheets import import_sheets
 from wizard.importers.read_inventory import import_files
+from wizard.ui.models.clipboard import parse_clipboard_table
 
 HEADINGS = "Name|vCPU|RAM (GB)|Disk (GB)|OS"
 WINDOWS = "Windows Server 2022"
@@ -143,3 +144,8 @@ class TestMergedCells:
 def test_a_disk_without_a_unit_gets_the_one_that_fits(unit, cell, gib):
     inventory = import_sheets({"VMs": [f"Name|vCPU|RAM (GB)|Disk ({unit})", f"file|4|16|{cell}"]})
     assert (totals(inventory), marks(inventory)) == ((1, 4, 16, gib), [(2, "disk")])
+
+
+def test_pasted_ditto_marks_join_no_rows():
+    rows = parse_clipboard_table('dc\t4\tWindows\r\napp\t"\t"\r\nsql\t8\t"\r\n')
+    assert rows == [("dc", "4", "Windows"), ("app", '"', '"'), ("sql", "8", '"')]
