@@ -99,11 +99,11 @@ def test_a_price_list_is_previewed_before_anything_is_saved(open_window: OpenWin
     assert person.found(ComboBox, "meaning-Artikelnummer").currentText() == "Part number"
     assert f"its heading. {PART_ID}, 4711" in person.found(ComboBox, "meaning-Artikelnummer").accessibleDescription()
     assert report_rows(tool) == [
+        (PART_ID, "Conflict"),
         ("am5-1u", "Price missing"),
         (PART_ID, "Duplicate row"),
         ("boot-m2-480gb", "Unknown currency"),
         ("ssd-sata-ri-0.96tb", "Unreadable"),
-        (PART_ID, "Imported"),
         ("4711", "Unknown part"),
     ]
     assert tool.price_list.report.summary.text().startswith("1 of 6 rows will be used · 1 price changes")

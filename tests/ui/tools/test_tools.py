@@ -143,6 +143,8 @@ def test_a_list_dropped_while_the_prices_tool_is_built_is_read(open_window: Open
     assert tool.price_list.report.table.model().rowCount() == 9
     tool.handle_files([path])
     assert tool.busy
+    person.press("Esc")  # It ends the import, and returns to the parts.
+    assert not tool.price_list.isVisible()
     person.press("Esc")
     assert person.window.tools.current is None
 
