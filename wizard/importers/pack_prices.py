@@ -25,7 +25,7 @@ class Pack(NamedTuple):
 
 @lru_cache(maxsize=4096)  # A column repeats a few values.
 def _names_pack(text: str) -> bool:
-    return TERM_PATTERNS["pack"].search(text) is not None
+    return TERM_PATTERNS["pack"].search(text) is not None and not TERM_PATTERNS["also_single"].search(text)
 
 
 class PackReader:

@@ -1,18 +1,30 @@
-"""Find the remarks in a price list's rows that may limit a price to an order quantity."""
+"""Find the remarks in a price list's rows, and those that may limit a price to an order quantity."""
 
 from __future__ import annotations
 
 import re
-from collections.abc import Container
+from collections.abc import Container, Sequence
 from functools import cache
 from typing import Final
 
 from wizard.importers.columns.headings import TERM_PATTERNS
-from wizard.importers.files.tables import RawTable
+from wizard.importers.files.tables import Cell, RawTable
 from wizard.importers.price_validity import without_times
 
 _MAX_REMARK_LENGTH: Final = 300
 _COUNT: Final = re.compile(r"(?<![\w.,/-])\d+(?:x|er)?\b(?![.,]\d| ?%)")
+
+
+def find_remark_columns(table: RawTable, read: Container[str]) -> list[int]:
+    """Return the columns whose heading says that they hold remarks."""
+    headings = enumerate(table.header)
+    return [column for column, heading in headings if heading not in read and TERM_PATTERNS["remark"].search(heading)]
+
+
+def read_remark(cells: Sequence[Cell], columns: Sequence[int]) -> str:
+    """Return a row's words in these columns. No list of wordings tells which of them matter, so the user reads them."""
+    texts = (str(cells[column]) for column in columns if column < len(cells))
+    return "; ".join(" ".join(text.split()) for text in texts if any(map(str.isalpha, text)))[:_MAX_REMARK_LENGTH]
 
 
 def find_quantity_remarks(table: RawTable, read: Container[str]) -> list[str]:

@@ -10,11 +10,21 @@ from typing import Final
 from wizard.importers.columns.headings import CELL_KEYWORDS, TERM_PATTERNS
 from wizard.importers.files.tables import Cell
 from wizard.importers.part_vocabulary import MAX_LENGTH, part_vocabulary
+from wizard.importers.supplier_text import row_text
 from wizard.model.imported.price_list import PriceTable, RowOfSheet
 
 _MAX_HEADING_WORDS: Final = 8
 _MAX_LABEL_WORDS: Final = 2
 _MAX_MARK_LENGTH: Final = 30
+_FOOTNOTE_SIGN: Final = re.compile(r"\*+|[¹²³†]")
+_FOOTNOTE: Final = re.compile(rf"\s*\(?({_FOOTNOTE_SIGN.pattern})\)?\s*=?\s*\w")
+"""As in “* previously owned”."""
+_WHOLE_LIST: Final = re.compile(
+    r"\b(?:all|alle|sämtliche) (?:\w+ )?(?:items|parts|products|goods|artikel|teile|produkte|positionen)\b(?!.*"
+    r"(?:section|abschnitt|sheet|blatt|below|following|marked|markiert|gekennzeichnet))",
+    re.IGNORECASE,
+)
+"""As in “All items in this list are used”, wherever it stands."""
 _LEFT_OVER: Final = re.compile(r"[(\[][\s,;/-]*[)\]]|^[\s,;:/–-]+|[\s,;:/–-]+$")
 """What remains of “SSD (refurbished)” or “Used - SSD” without the word."""
 
@@ -54,6 +64,12 @@ def mark_in_description(description: str) -> str:
     return match[0] if match else ""
 
 
+def mark_in_number(number: str) -> str:
+    """Return the ending of a part number that brokers give to used stock, such as “REF”."""
+    match = TERM_PATTERNS["used_number"].search(number)
+    return match[0][1:] if match else ""
+
+
 @lru_cache(maxsize=4096)  # A column repeats a few values.
 def _mark_in_remark(text: str) -> str:
     """Return the mark in a cell or heading. In a sentence, a word such as “RMA” says nothing of the condition."""
@@ -86,23 +102,41 @@ def condition_headings(headings: Sequence[str]) -> set[str]:
     return {heading for heading in headings if TERM_PATTERNS["condition"].search(heading) or _mark_in_remark(heading)}
 
 
+def _sheet_of(number: int) -> int:
+    return number.sheet if isinstance(number, RowOfSheet) else 0
+
+
+def _notes(table: PriceTable) -> Iterator[tuple[int, str]]:
+    """Yield the text around and between the rows, each with the position of its sheet."""
+    yield from ((sheet, title) for sheet, titles in enumerate(table.titles) for title in titles)
+    if len(table.titles) <= 1:
+        yield from ((0, line.text) for line in table.further_text)
+    for number, cells in table.cells:
+        # A sentence with commas takes several cells of a CSV file.
+        if _caption(cells) or (cells and isinstance(cells[0], str) and _FOOTNOTE.match(cells[0])):
+            yield _sheet_of(number), row_text(cells)
+
+
 def find_marked_sections(table: PriceTable) -> dict[int, str]:
-    """Return the mark that each row has from its sheet or section, by the row's number."""
+    """Return the mark that each row has from its sheet, its section or a footnote, by the row's number."""
     marks: dict[int, str] = {}
+    notes = [(place, text) for place, text in _notes(table) if _mark_in_remark(text)]
+    for_all = {place: _mark_in_heading(text) for place, text in notes if _WHOLE_LIST.search(text)}
+    footnotes = {match[1]: _mark_in_remark(text) for _, text in notes if (match := _FOOTNOTE.match(text))}
     sheet = None
     wider_mark = ""
     """The mark of the sheet, or of a heading that has further headings below it."""
     mark = ""
     follows_caption = False
     for number, cells in table.cells:
-        position = number.sheet if isinstance(number, RowOfSheet) else 0
+        position = _sheet_of(number)
         if position != sheet:
             sheet = position
             titles = table.titles[position] if table.titles else ()
-            wider_mark = next(filter(None, map(_mark_in_heading, titles)), "")
+            wider_mark = next(filter(None, map(_mark_in_heading, titles)), for_all.get(position, ""))
             mark = wider_mark
         caption = _caption(cells)
-        if caption:
+        if caption and not _FOOTNOTE.match(caption):
             if _says_new(caption):
                 wider_mark = ""
             elif follows_caption and mark:
@@ -110,6 +144,9 @@ def find_marked_sections(table: PriceTable) -> dict[int, str]:
             mark = _mark_in_heading(caption) or wider_mark
         elif mark:
             marks[number] = mark
+        elif footnotes:
+            signs = (sign for cell in cells for sign in _FOOTNOTE_SIGN.findall(str(cell)))
+            marks[number] = next(filter(None, map(footnotes.get, signs)), "")
         follows_caption = bool(caption)
     return marks
 

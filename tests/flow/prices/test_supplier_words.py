@@ -199,7 +199,7 @@ def test_a_chosen_or_saved_volume_column_stays_with_a_warning(tmp_path):
 )
 def test_a_remark_on_a_quantity_is_shown_with_its_row(tmp_path, heading, remark, is_shown):
     report = imported(write_list(tmp_path, heading=f"Price;{heading}", cells=(f"240;{remark}",))).report
-    assert any(remark in str(problem.text) for problem in report.problems) == is_shown
+    assert any(f"{remark}”: this may be a volume" in str(problem.text) for problem in report.problems) == is_shown
 
 
 @pytest.mark.parametrize(

@@ -78,7 +78,7 @@ def with_all_ticked(path, catalogue):
 def test_a_cell_marks_its_row_as_used(write, heading, new, used):
     imported = accepted(write([*HEADER, heading], ["M-1", MODULE, 1900, new], ["M-1", MODULE, 900, used]))
     assert costs(imported) == {"M-1": 1900}
-    assert "not a new part" in printed(imported)
+    assert "not new: " in printed(imported)
 
 
 @pytest.mark.parametrize(
@@ -91,6 +91,8 @@ def test_a_cell_marks_its_row_as_used(write, heading, new, used):
         {"A": [HEADER, ["M-1", MODULE, 1900], ["Used"], ["Cables"], ["C", "DAC", 9], ["SSDs"], ["D-1", DRIVE, 390]]},
         {"Used": [[*HEADER, "Condition"], ["M-1", MODULE, 1900, "new"], ["D-1", DRIVE, 390]]},
         {"A": [HEADER, ["M-1", MODULE, 1900], ["D-1", f"{DRIVE} (refurbished)", 390]]},
+        {"A": [HEADER, ["D-1", f"{DRIVE} *", 390], ["M-1", MODULE, 1900], ["* previously owned, 90 days warranty"]]},
+        {"A": [HEADER, ["M-1", MODULE, 1900], ["D-1-REF", DRIVE, 390]]},
     ],
 )
 def test_a_sheet_a_section_or_a_description_marks_its_rows(write, sheets):
@@ -165,3 +167,13 @@ def test_a_slipped_digit_in_a_first_list_is_imported_with_a_doubt(write):
 def test_the_report_names_the_columns_that_are_not_read(write):
     path = write([*HEADER, "Condition", "Weight", "Delivery"], ["M-1", MODULE, 1900, "New", 0.1, "ex works"])
     assert "Columns that are not read: Weight, Delivery\n" in printed(accepted(path))
+
+
+def test_a_sentence_below_the_rows_can_mark_them_all(write):
+    path = write(HEADER, ["M-1", MODULE, 900], ["Sämtliche Artikel dieser Liste wurden geprüft und sind gebraucht."])
+    assert costs(accepted(path)) == {}
+
+
+def test_a_remark_that_is_not_understood_is_quoted_with_its_row(write):
+    imported = accepted(write([*HEADER, "Remark"], ["M-1", MODULE, 1900, "was shown at a trade fair"]))
+    assert "the supplier remarks: “was shown at a trade fair” (imported)" in printed(imported)

@@ -79,18 +79,20 @@ def with_assumed(text: Text, fields: Iterable[str]) -> Text:
     return text if assumed is None else join_texts((text, assumed), "; ")
 
 
-def describe_quantity_limit(row: PriceRow) -> Text | None:
-    """Return why a row's price may not be that of a single piece."""
+def describe_row_remark(row: PriceRow) -> Text | None:
+    """Return why a row's price may not be that of a single piece, or else the supplier's remark on it."""
     if (row.order_quantity or 1) > 1:
         return Text("the price applies only from {n:piece|pieces}", n=row.order_quantity)
     if row.quantity_remark:
         return Text("“{remark}”: this may be a volume price", remark=row.quantity_remark)
+    if row.remark and not (row.used_mark or row.pack_remark):
+        return Text("the supplier remarks: “{remark}”", remark=row.remark)
     return None
 
 
-def with_quantity_limit(text: Text, row: PriceRow) -> Text:
+def with_row_remark(text: Text, row: PriceRow) -> Text:
     """Return the reason for a proposal. A limit comes first, because a narrow column cuts off the rest."""
-    limit = describe_quantity_limit(row)
+    limit = describe_row_remark(row)
     return text if limit is None else join_texts((limit, text), "; ")
 
 
