@@ -20,10 +20,17 @@ from wizard.tender.schedule.form import Position, ScheduleForm
 from wizard.tender.schedule.pricing import PricedPosition, PricedSchedule, price_schedule
 
 CONFIRM_PRICES: Final = "prices"
+MISREAD_ADVICE: Final = Text(
+    "If Rackwright has misread a line of the price schedule, add --misread with some of its words."
+)
 _NONE: Final = "none"
 
 
 def has_schedule_choices(options: argparse.Namespace) -> bool:
+    return bool(options.misread) or _decides_on_positions(options)
+
+
+def _decides_on_positions(options: argparse.Namespace) -> bool:
     return any(
         (
             options.assign,
@@ -31,6 +38,7 @@ def has_schedule_choices(options: argparse.Namespace) -> bool:
             options.buyer_quantity,
             options.term,
             options.summary,
+            options.option,
             CONFIRM_PRICES in options.confirm,
         )
     )
@@ -46,17 +54,19 @@ def with_schedule_choices(
     InputFault
         If there is no schedule to fill in, or an argument names nothing in it.
     """
-    if not has_schedule_choices(options):
+    for words in options.misread:
+        project = _mark_misread(project, form, words)
+    if not _decides_on_positions(options):
         return project
-    if not form.is_fillable:
-        missing = Text("no price schedule was found: name its file with --schedule, or its columns with --map")
-        raise InputFault(*(tuple(refusal_tasks(form)) or (missing,)))
+    _require_fillable(form, project)
 
     def priced(current: Project) -> PricedSchedule:
         return price_schedule(form, offer_of(current), current.tender_schedule)
 
     for sheet in options.summary:
         project = _mark_summary(project, priced(project), sheet)
+    for position, answer in options.option:
+        project = _mark_option(project, priced(project), position, answer)
     for position, years in options.term:
         project = _set_term(project, priced(project), position, years)
     for name, position in options.assign:
@@ -72,6 +82,17 @@ def with_schedule_choices(
     if CONFIRM_PRICES in options.confirm:
         project = choices.confirm_prices(project, priced(project))
     return project
+
+
+def _require_fillable(form: ScheduleForm, project: Project) -> None:
+    form = form.with_misread(project.tender_schedule.misread)
+    if form.is_fillable:
+        return
+    missing = Text("no price schedule was found: name its file with --schedule, or its columns with --map")
+    faults = list(refusal_tasks(form)) or [missing]
+    if may_be_misread(form, project, None):
+        faults.append(MISREAD_ADVICE)
+    raise InputFault(*faults)
 
 
 def _row_named(schedule: PricedSchedule, name: str) -> PricedPosition:
@@ -111,6 +132,33 @@ def _mark_summary(project: Project, schedule: PricedSchedule, sheet: str) -> Pro
     if not choices.can_mark_summary(schedule):
         raise InputFault(Text("--summary {name}: this is the only sheet with positions", name=sheet))
     return choices.mark_summary(project, schedule, sheet)
+
+
+def may_be_misread(form: ScheduleForm, project: Project, schedule: PricedSchedule | None) -> bool:
+    """Return whether a line of the form leaves a sheet empty or blocks the bid."""
+    if any(line.is_gross for line in form.with_misread(project.tender_schedule.misread).binding_lines):
+        return True
+    return schedule is not None and (schedule.has_wrong_currency or any(row.short_warranty for row in schedule.rows))
+
+
+def _mark_misread(project: Project, form: ScheduleForm, words: str) -> Project:
+    if words == _NONE:
+        return choices.change_choices(project, misread=())
+    lines = {line.text: line for line in form.lines if line.has_reading}
+    wanted = " ".join(words.casefold().split())
+    found = [text for text in lines if text.casefold() == wanted]
+    found = found or [text for text in lines if wanted in text.casefold()]
+    if not found:
+        raise InputFault(Text("--misread {name}: nothing was read from a line with these words", name=words))
+    if found[1:]:
+        raise InputFault(Text("{name} is ambiguous: choose from {known}", name=words, known="; ".join(found)))
+    return choices.mark_misread(project, lines[found[0]], is_misread=True)
+
+
+def _mark_option(project: Project, schedule: PricedSchedule, position: str, answer: str) -> Project:
+    if answer not in ("yes", "no"):
+        raise InputFault(Text("--option {name}: enter yes or no", name=position))
+    return choices.mark_option(project, schedule, _row_named(schedule, position), is_option=answer == "yes")
 
 
 def _set_term(project: Project, schedule: PricedSchedule, position: str, years: str) -> Project:

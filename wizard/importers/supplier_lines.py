@@ -88,8 +88,12 @@ def _sentences(lines: Iterable[SupplierLine], sums: Container[str]) -> Iterator[
         if text in sums:
             yield line._replace(text=text)
             continue
-        for sentence in split_sentences(text):
-            yield from (line._replace(text=part) for part in textwrap.wrap(sentence, _MAX_LINE_LENGTH))
+        yield from (line._replace(text=part) for part in sentences_of(text))
+
+
+def sentences_of(text: str) -> list[str]:
+    """Return the sentences of a text, and a very long one in parts."""
+    return [part for sentence in split_sentences(text) for part in textwrap.wrap(sentence, _MAX_LINE_LENGTH)]
 
 
 def _unread_terms(line: str, terms: StatedTerms, on: date | None, issued: Sequence[date]) -> Iterator[Term]:

@@ -8,6 +8,21 @@ _SECTIONS = {
     "Services": [("Installation and commissioning", 1), ("Freight", 1)],
 }
 _TAXES = ("GST", "Levy", "Duty", "Moms")
+_PLACES = ("above", "below", "instructions")
+_SENTENCES = {
+    "currency": ("All prices in CHF.", "Alle Preise sind in Schweizer Franken anzugeben.", "Currency: GBP"),
+    "gross": ("All prices must include VAT.", "Die Preise verstehen sich inkl. MwSt.", "Bitte Bruttopreise angeben."),
+    "term": ("The contract term is 4 years.", "Vertragslaufzeit: 48 Monate"),
+    "warranty": ("All devices need a warranty of six years.", "Garantie: 72 Monate vor Ort"),
+    "sign": ("All prices in Rs.", "Preise in Kč"),
+    "nothing": ("All prices in EUR, excluding VAT.", "Alle Preise netto in Euro.", "Prices are valid for 2 years."),
+}
+_MARKS = {
+    "currency": {"heading": "Unit price (CHF)", "label": "Grand total, net, in CHF", "format": "[$£-809]#,##0.00"},
+    "sign": {"heading": "Unit price (RM)", "label": "Grand total, net (kr)", "format": '#,##0.00 "Kč"'},
+    "nothing": {"heading": "Unit price (EUR)", "label": "Grand total, net (€)", "format": '#,##0.00 "€"'},
+}
+_UNITS = ("each", "Stück", "Set", "Satz", "System", "lump sum", "pauschal", "lot", "kit")
 _LETTERS = "EFGH"
 
 
@@ -27,6 +42,9 @@ class GeneratedForm:
     """The empty cells of taxes and gross amounts."""
     is_plain: bool = True
     """Whether every net amount has only one reading."""
+    formats: dict = field(default_factory=dict)
+    statement: str = ""
+    """The words or the number format that :func:`add_statement` has added."""
 
 
 def generated_form(dice):  # noqa: C901 - one step for each feature of a form
@@ -38,7 +56,7 @@ def generated_form(dice):  # noqa: C901 - one step for each feature of a form
     form.is_plain = form.has_formulas or headings[0] == "Total"
     net = _LETTERS[headings.index("Total")]
     others = [letter for letter in _LETTERS[: len(headings)] if letter != net]
-    rows = [["Item", "Description", "Qty", "Unit price", *headings]]
+    rows = [["Price schedule"], ["Item", "Description", "Qty", "Unit price", *headings]]
 
     def add_row(cells, added=(), formula=None):
         row = [*cells, *[None] * (4 + len(headings) - len(cells))]
@@ -83,3 +101,39 @@ def generated_form(dice):  # noqa: C901 - one step for each feature of a form
     if dice.random() < 0.3:
         form.sheets["Summary"] = [["Ref", "Description", "Total price"], ["A", "Lot 1"], ["B", "Lot 2"]]
     return form
+
+
+STATEMENTS = [
+    *((kind, place) for kind in _SENTENCES for place in _PLACES),
+    *((kind, place) for kind, marks in _MARKS.items() for place in marks),
+]
+"""What a form can state about its prices, and where."""
+
+
+def add_statement(form, dice, kind, place):
+    """Let a form state something about its prices. No row moves."""
+    rows = form.sheets["Form"]
+    form.statement = dice.choice(_SENTENCES[kind]) if place in _PLACES else _MARKS[kind][place]
+    if place == "above":
+        rows[0] = [form.statement]
+    elif place == "below":
+        rows += [[], [*[None] * dice.randrange(2), form.statement]]
+    elif place == "instructions":
+        form.sheets["Instructions"] = [["Instructions to bidders"], ["1", form.statement]]
+    elif place == "heading":
+        rows[1][3] = form.statement
+    elif place == "label":
+        next(row for row in rows if "Grand total, net" in row)[1] = form.statement
+    else:
+        form.formats = {f"D{row}": form.statement for row in form.quantities}
+
+
+def add_units(form, dice, hosts):
+    """Give each position a unit, in a last column, and ask for a number of hosts."""
+    rows = form.sheets["Form"]
+    rows[1].append("Unit")
+    for number in form.quantities:
+        row = rows[number - 1]
+        row.append(dice.choice(_UNITS))
+        if row[1] == "Virtualisation host":
+            row[2] = form.quantities[number] = hosts

@@ -60,8 +60,11 @@ TOWN_POSITIONS = [
 ]
 
 
-def write_form(path, sheets, *, unlocked="", hidden_rows=()):
-    """Write rows by sheet name. ``{r}`` in a formula is its row. ``unlocked`` columns protect the others."""
+def write_form(path, sheets, *, unlocked="", hidden_rows=(), formats=None):
+    """Write rows by sheet name. ``{r}`` in a formula is its row. ``unlocked`` columns protect the others.
+
+    ``formats`` has the number formats of the first sheet, by cell.
+    """
     book = openpyxl.Workbook()
     book.remove(book.active)
     for name, rows in sheets.items():
@@ -74,6 +77,8 @@ def write_form(path, sheets, *, unlocked="", hidden_rows=()):
         sheet.protection.sheet = bool(unlocked)
     for number in hidden_rows:
         book.worksheets[0].row_dimensions[number].hidden = True
+    for address, code in (formats or {}).items():
+        book.worksheets[0][address].number_format = code
     book.save(path)
     return path
 

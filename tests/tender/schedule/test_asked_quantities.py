@@ -34,7 +34,9 @@ def differences_of(row):
 @pytest.mark.parametrize(
     ("keys", "cells", "price"),
     [
-        ("rack", "Goods | 5 | lump sum", 40),
+        ("rack", "Goods | 1 | lump sum", 200),
+        ("rack", "Goods | 1 | set", 200),
+        ("rack", "Goods | 2 | Satz", 100),
         ("rack", "Goods per year | 2 | each", 100),
         ("rack shelf", "Goods | 5 | each", 640),
         ("setup", "Goods | 1 | each", 3600),
@@ -50,7 +52,7 @@ def differences_of(row):
         ("pve", "Goods | 3 | each | | =C2*E2*3", 370),
         ("pve", "Goods | 3 | each | | =C2*E2*36", Decimal("30.83")),
         ("pve", "Goods per month | 3 | each | | =C2*E2*12", Decimal("30.83")),
-        ("pve", "Goods | 2 | lump sum | | =E2*3", 1110),
+        ("pve", "Goods | 1 | lump sum | | =E2*3", 1110),
     ],
 )
 def test_an_equal_quantity_and_term_give_a_price(tmp_path, keys, cells, price):
@@ -64,6 +66,12 @@ def test_an_equal_quantity_and_term_give_a_price(tmp_path, keys, cells, price):
     ("keys", "cells", "differences"),
     [
         ("rack", "Goods | 1 | each", [("quantity", 1, 2)]),
+        ("nodes", "Goods | 5 | Set", [("quantity", 5, 3)]),
+        ("nodes", "Goods | 5 System |", [("quantity", 5, 3)]),
+        ("nodes", "Goods | five | each", [("quantity", 5, 3)]),
+        ("nodes", "Goods | 0 | each", [("quantity", 0, 3)]),
+        ("nodes", "Goods | 3 | years", [("quantity", 3, 3)]),
+        ("rack", "Goods | 5 | lump sum", [("quantity", 5, 2)]),
         ("rack", "Goods | 2 | days", [("quantity", 2, 2)]),
         ("switches cables", "Goods | 19 | each", [("quantity", 19, 2)]),
         ("cables rack", "Goods | 19 | each", [("quantity", 19, 2)]),
@@ -111,7 +119,8 @@ def test_an_item_that_is_sold_by_the_year_takes_the_buyers_months_as_years(tmp_p
 
 @pytest.mark.parametrize(("lots", "prices"), [(400, [Decimal("0.50")]), (50_000, [])])
 def test_a_unit_price_that_rounds_to_nothing_is_not_written(tmp_path, lots, prices):
-    row = first_row(form_with(tmp_path, f"Rack | {lots} | lump sum"), BID)
+    form = form_with(tmp_path, f"Rack | {lots} | lump sum")
+    row = first_row(form, decide(form, BID, choices.use_buyers_quantity, "1"))
     assert [cell.price for cell in row.prices] == prices
 
 
@@ -186,3 +195,10 @@ def test_an_entered_term_has_limits_and_can_be_taken_back(tmp_path):
     project = decide(form, BID, choices.enter_term, "1", 1)
     assert differences_of(first_row(form, project)) == [("term", 1, 36)]
     assert decide(form, project, choices.enter_term, "1", None) == BID
+
+
+def test_a_lump_sum_of_the_bid_is_compared_with_several_days(tmp_path):
+    project = add_position(BID, "Workshop", id="workshop", unit="lump", quantity=1, unit_net=900)
+    (difference,) = first_row(form_with(tmp_path, "Workshop | 5 | days"), project).differences
+    assert str(difference.text) == "The buyer asks for 5 days, and your bid has a lump sum."
+    assert not choices.can_adopt(difference), "that would multiply the lump sum"

@@ -235,8 +235,8 @@ def test_another_design_takes_over_the_added_items_and_keeps_its_own(tmp_path):
 
 
 def whole_bid_form(tmp_path, *rows, head=WITH_UNITS):
-    """Return a form whose only position takes the whole bid. Its total cannot be divided by seven."""
-    return form_of(tmp_path, head, "1 | Solution | 7 | lump sum", *rows)
+    """Return a form whose only position takes the whole bid. Its total cannot be divided by three."""
+    return form_of(tmp_path, head, "1 | Solution | 3 | sets", *rows)
 
 
 def test_the_totals_add_up_to_the_bid_with_what_is_still_missing(tmp_path):
@@ -254,7 +254,7 @@ def test_the_totals_add_up_to_the_bid_with_what_is_still_missing(tmp_path):
 def test_only_a_complete_schedule_states_its_rounded_total_as_binding(tmp_path):
     form = whole_bid_form(tmp_path)
     schedule = schedule_of(form, WHOLE_BID)
-    assert schedule.total == 7 * round(schedule.offer.total_net / 7, 2) != schedule.offer.total_net
+    assert schedule.total == 3 * round(schedule.offer.total_net / 3, 2) != schedule.offer.total_net
     assert f"{schedule.total:,.2f}" in str(rounding_note(schedule))
     assert rounding_note(schedule_of(form, BID)) is None, "some blocks are in no position"
     assert rounding_note(schedule_of(whole_bid_form(tmp_path, OPTION), WHOLE_BID)) is None, "the option is open"

@@ -5,7 +5,7 @@ from decimal import Decimal
 
 import pytest
 
-from tests.support.tender.schedules import read_form
+from tests.support.tender.schedules import read_form, write_form
 from tests.support.tender.small_forms import (
     AMOUNT,
     BID,
@@ -171,3 +171,27 @@ def test_a_tax_of_19_percent_may_only_be_rounded(tmp_path, formula, differs):
     form = form_of(tmp_path, HEAD, *ROWS, TOTAL, f"| VAT | | | {formula}")
     schedule = schedule_of(form, change_terms(BID, vat_percent=Decimal(19)))
     assert (describe_other_tax(schedule) is not None) == differs
+
+
+@pytest.mark.parametrize(
+    ("amount", "total"),
+    [
+        ("=C{r}*D{r}*1.25", "=SUM(E2:E3)"),
+        ("=C{r}*D{r}*(1+25%)", ""),
+        ("=C{r}*D{r}*$G$1", "=SUM(E2:E3)"),
+        ("=4*D{r}/0.8", ""),
+        ("", "=SUMPRODUCT(C2:C3,D2:D3)*1.25"),
+    ],
+)
+def test_a_surcharge_never_lowers_a_price_because_the_quantities_fit(tmp_path, amount, total):
+    rows = [
+        ["Item", "Description", "Qty", "Unit price", "Total with levy", None, None],
+        [1, "Rack", 4, None, amount],
+        [2, "Shelf", 8, None, amount],
+        [None, "Total", None, None, total],
+    ]
+    if "$G$1" in amount:
+        rows.insert(0, [None] * 6 + [1.25])
+        rows[-1][-1] = "=SUM(E3:E4)"
+    form = read_form(write_form(tmp_path / "form.xlsx", {"Form": rows}))
+    assert "by its quantity alone" in str(form.refusals["Form"])

@@ -10,7 +10,7 @@ import pytest
 
 from tests.support.documents.office import recalculate_workbook
 from tests.support.property_runs import example_count
-from tests.support.tender.generated_forms import generated_form
+from tests.support.tender.generated_forms import STATEMENTS, add_statement, add_units, generated_form
 from tests.support.tender.schedules import PROJECT, filled_content, priced, read_form, stored_values, write_form
 from wizard.documents.in_place.formulas import parse_range
 from wizard.documents.in_place.sheet_xml import cell_name
@@ -18,8 +18,9 @@ from wizard.flow.offer.position_edits import change_terms
 from wizard.tender.importer.read import file_sheets, open_requirements
 from wizard.tender.opening import with_schedule
 from wizard.tender.schedule import choices
-from wizard.tender.schedule.checks import schedule_tasks
+from wizard.tender.schedule.checks import schedule_blockers, schedule_tasks
 from wizard.tender.schedule.empty_cells import describe_empty_cells
+from wizard.tender.schedule.use import use_schedule
 from wizard.tender.schedule.writer import written_cells
 
 HEAD = ["Item", "Description", "Qty", "Unit price"]
@@ -133,11 +134,17 @@ def test_a_hidden_position_gets_no_proposal_and_is_named(tmp_path):
     assert "Position 1.2 is in a hidden row, so cell D3" in " ".join(map(str, schedule_tasks(schedule)))
 
 
-def _completed(tmp_path, seed):
+def _completed(tmp_path, seed, statement=None, hosts=3):
     """Return a generated form, and its schedule with the bidder's few decisions."""
-    generated = generated_form(random.Random(seed))
-    form = read_form(write_form(tmp_path / "form.xlsx", generated.sheets, hidden_rows=generated.hidden_rows))
-    project = PROJECT
+    dice = random.Random(seed)
+    generated = generated_form(dice)
+    if hosts != 3 or dice.random() < 0.5:
+        add_units(generated, dice, hosts)
+    if statement is not None:
+        add_statement(generated, dice, *statement)
+    path = tmp_path / "form.xlsx"
+    form = read_form(write_form(path, generated.sheets, hidden_rows=generated.hidden_rows, formats=generated.formats))
+    project = change_terms(PROJECT, warranty="5 years")
     if "Summary" in generated.sheets:
         project = choices.mark_summary(project, priced(form, project), "Summary")
     for row in priced(form, project).rows:
@@ -171,6 +178,31 @@ def test_any_form_gets_right_amounts_and_names_the_others(tmp_path, seed):
     assert generated.other_cells <= named(schedule)
     if generated.is_plain:
         assert all(sheet[address].value is not None for address in generated.net_cells)
+
+
+@pytest.mark.sweep
+@pytest.mark.parametrize("seed", range(example_count(2 * len(STATEMENTS))))
+def test_any_form_is_followed_wherever_it_states_its_terms(tmp_path, seed):
+    kind, place = STATEMENTS[seed % len(STATEMENTS)]
+    generated, schedule = _completed(tmp_path, seed, (kind, place))
+    if kind == "term":  # The positions name a term of their own, which comes first.
+        assert {row.position.form_months for row in schedule.rows} == {48}
+    project = choices.confirm_prices(schedule.offer.project, schedule)
+    use = use_schedule(schedule.form, schedule.offer, project.tender_schedule, "empty", is_blocked=False)
+    assert bool(use.blockers) == (kind in ("currency", "warranty"))
+    assert bool(written(schedule)) == (kind not in ("currency", "gross"))
+    if kind != "nothing" or place in ("above", "below", "instructions"):
+        assert generated.statement.removesuffix(".") in " ".join(map(str, use.tasks))
+    for line in schedule.form.lines:
+        project = choices.mark_misread(project, line, is_misread=True)
+    assert priced(schedule.form, project).is_complete
+
+
+@pytest.mark.sweep
+@pytest.mark.parametrize("seed", range(example_count(12)))
+def test_any_form_with_more_hosts_is_blocked_whatever_their_unit(tmp_path, seed):
+    _, schedule = _completed(tmp_path, seed, hosts=5)
+    assert "The buyer asks for 5, and your bid has 3." in " ".join(map(str, schedule_blockers(schedule)))
 
 
 @pytest.mark.slow

@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.support.tender.small_forms import BID, RACK_BID, assign, form_of, schedule_of, written
+from tests.support.tender.small_forms import BID, RACK_BID, RACKS, assign, form_of, schedule_of, written
 from wizard.model.inputs.answers import with_answer
 from wizard.tender.schedule.checks import schedule_tasks
 
@@ -143,3 +143,15 @@ def test_the_checklist_names_a_one_off_price_that_the_form_counts_several_times(
     form = form_of(tmp_path, f"{START} | Unit price | Total", *rows)
     assert written(form) == {"D2": 25, "D3": 1000, "D4": 1200}
     assert names_in(schedule_of(form), "more than their quantity") == ["1"]
+
+
+@pytest.mark.parametrize(
+    ("headings", "cells"),
+    [
+        ("Purchase price | Annual price", {"D2": 200, "E3": 1200}),
+        ("Annual price | Purchase price", {"E2": 200, "D3": 1200}),
+        ("Kaufpreis | Preis pro Monat", {"D2": 200, "E3": 100}),
+    ],
+)
+def test_a_plain_price_beside_a_recurring_one_takes_the_one_off_cost(tmp_path, headings, cells):
+    assert written(form_of(tmp_path, f"Item | Description | Qty | {headings}", RACKS, "2 | Hotline | 1")) == cells

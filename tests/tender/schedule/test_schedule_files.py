@@ -113,7 +113,7 @@ def test_the_command_saves_its_choices_and_prints_each_position(tmp_path):
 def test_a_final_bid_gets_the_schedule_only_after_confirm_prices(tmp_path, monkeypatch):
     monkeypatch.setattr("wizard.flow.sizing.bundled_sizer", lambda _=None: sizer_with_firm_prices())
     write_project(change_terms(DEAL, vendor="Bieter GmbH"), tmp_path / "bid.rackwright")
-    form = [HEADER, ["1", "Gesamtleistung", 7, "pauschal", None, "=C2*E2"]]
+    form = [HEADER, ["1", "Gesamtleistung", 1, "pauschal", None, "=C2*E2"]]
     path = write_form(tmp_path / "list.xlsx", {"Kriterien": LIST, "Preisblatt": form})
     arguments = ("--requirements", path, "--language", "en")
     upload = tmp_path / "out" / "upload"
@@ -150,3 +150,17 @@ def test_the_command_fills_a_form_in_another_language_once_its_columns_are_named
     tender(tmp_path, *arguments, *columns, "--assign", "nodes=1")
     sheet = stored_values(next((tmp_path / "out" / "draft").glob("*form.xlsx")).read_bytes())["Form"]
     assert sheet["F5"].value == pytest.approx(3 * sheet["E5"].value)
+
+
+@pytest.mark.slow
+def test_the_command_marks_a_misread_line_and_an_option(tmp_path):
+    write_project(PROJECT, tmp_path / "bid.rackwright")
+    rows = [["Last year’s prices included VAT."], HEADER, *TOWN_POSITIONS]
+    arguments = ("--schedule", write_form(tmp_path / "form.xlsx", {"Form": rows}), "--draft")
+    assert "add --misread" in tender(tmp_path, *arguments, "--confirm", "prices").stderr
+    assert "nothing was read" in tender(tmp_path, *arguments, "--misread", "horse").stderr
+    tender(tmp_path, *arguments, "--misread", "last year", "--option", "3.2=yes", "--price", "3.2=900")
+    checklist = (tmp_path / "out" / "checklist.txt").read_text(encoding="utf-8-sig")
+    assert "you marked it as misread" in checklist
+    assert "E10: 900.00 · option, 1,800.00" in checklist
+    assert "including tax" in tender(tmp_path, *arguments, "--misread", "none").stderr

@@ -7,6 +7,7 @@ import pytest
 from PySide6.QtCore import Qt
 from PySide6.QtGui import QGuiApplication
 from PySide6.QtTest import QTest
+from PySide6.QtWidgets import QPushButton
 
 from tests.support.days import DAY
 from tests.support.documents.reading import pdf_text
@@ -14,6 +15,7 @@ from tests.support.tender.bids import sizer_with_firm_prices
 from tests.support.tender.schedules import (
     HEADER,
     PROJECT,
+    TOWN_POSITIONS,
     block_named,
     row_named,
     stored_values,
@@ -130,6 +132,7 @@ def test_a_sent_bid_restores_its_filled_form(open_window, tmp_path):
         tmp_path / "form.xlsx", {"Form": [HEADER, ["1", "Gesamtleistung", 997, "pauschal", None, "=C2*E2"]]}
     )
     person, tool = open_tool(open_window, project, path, services)
+    click_button(person, "buyers-quantity")
     person.click(tool.next_button)
     wait_until_idle(person)
     total = tool.shown.schedule.total
@@ -187,4 +190,24 @@ def test_a_summary_is_marked_and_a_term_entered(open_window, tmp_path):
     assert page.schedule.rows[0].state == "differs"
     click_button(person, "no-summary")
     assert len(page.schedule.rows) == 2
+    person.window.tools.shut_down()
+
+
+def test_misread_lines_are_set_aside_and_a_position_becomes_an_option(open_window, tmp_path):
+    rows = [["Last year’s prices included VAT."], ["Those prices were in CHF."], HEADER, *TOWN_POSITIONS]
+    person, tool = open_tool(open_window, PROJECT, write_form(tmp_path / "form.xlsx", {"Form": rows}))
+    page = tool.schedule
+    assert "“Last year’s prices included VAT” asks for prices including tax" in page.notice.text()
+    page.refused_lines.findChild(QPushButton, "misread-line").click()
+    person.rest()
+    wait_until_idle(person)
+    assert "asks for CHF" in page.strip.label.text()
+    click_button(person, "misread-currency")
+    assert page.schedule.prices
+    assert [quote.is_misread for quote in page.lines.quoted] == [True, True]
+
+    assert page.table.current.position.name == "3.2"
+    QTest.keyClick(page.table, Qt.Key.Key_Return)
+    choose(person, page, "This position is an option")
+    assert (page.table.current.position.name, page.table.current.position.is_option) == ("3.2", True)
     person.window.tools.shut_down()

@@ -18,7 +18,7 @@ _STYLED_CELL = re.compile(rb'<c r="[A-Z]{1,3}(\d{1,7})"(?: t="\w{1,9}")? s="(\d{
 """The row and the style of a filled cell, as in ``<c r="B7" s="3" t="s"><v>``."""
 _FORMAT_ID = re.compile(rb'numFmtId="(\d{1,6})"')
 _FORMAT_CODE = re.compile(rb'formatCode="([^"]{1,255})"')
-_SIGN_OR_WORD = re.compile(r"[€£]|\$(?!-)|[A-Z]\\?[A-Za-z]")
+_SIGN_OR_WORD = re.compile(r"[£-¥₠-⃀čł]|\$(?!-)|[A-Z]\\?[A-Za-z]|k\\?r")
 """What a number format needs to show a currency. Sheets without such a format are not searched."""
 _MAX_FORMATTED_COLUMNS = 1_000
 

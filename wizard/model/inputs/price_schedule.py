@@ -18,6 +18,7 @@ BuyerUnit = Literal["piece", "lump", "day", "hour", "month", "year", "node-month
 MAX_TERM_MONTHS = 240
 NoPrice = Literal["no-charge", "empty"]
 BlockKey = Annotated[str, Field(min_length=1, max_length=1000)]
+_Line = Annotated[str, Field(max_length=MAX_REQUIREMENT_LENGTH)]
 _Heading = Annotated[str, Field(max_length=1000)]
 
 
@@ -45,6 +46,8 @@ class ScheduleEntry(InputModel):
     """Set by the program for such an option: the months of yearly costs in its price. Default: the bid's term."""
     term_months: Annotated[int, Field(ge=1, le=MAX_TERM_MONTHS)] | None = Field(default=None, exclude_if=not_)
     """The term that the buyer asks for in this position, as the bidder has entered it."""
+    is_option: bool | None = Field(default=None, exclude_if=lambda is_option: is_option is None)
+    """Whether the position is an option, as the bidder has marked it. Default: as the form says."""
     no_price: NoPrice | None = None
     """Whether the position is offered at ``no-charge``, or stays ``empty``."""
     divides: Annotated[str, Field(max_length=200)] | None = None
@@ -53,7 +56,7 @@ class ScheduleEntry(InputModel):
     @property
     def is_decided(self) -> bool:
         """Whether it holds anything worth storing."""
-        return bool(self.blocks or self.no_price or self.term_months)
+        return bool(self.blocks or self.no_price or self.term_months) or self.is_option is not None
 
 
 class ScheduleChoices(InputModel):
@@ -65,6 +68,8 @@ class ScheduleChoices(InputModel):
     """The blocks that the bidder has taken out of a position, so that they are not proposed again."""
     summaries: Annotated[tuple[_Heading, ...], Field(max_length=MAX_ANSWERS, exclude_if=not_)] = ()
     """The sheets that only repeat the totals of others, so that their rows are no positions."""
+    misread: Annotated[tuple[_Line, ...], Field(max_length=MAX_ANSWERS, exclude_if=not_)] = ()
+    """The lines of the form that do not state the currency, tax, term or warranty that was read from them."""
     confirmed: bool = Field(default=False, exclude_if=not_)
     """Whether a final bid gets the filled schedule."""
     by_hand: bool = Field(default=False, exclude_if=not_)

@@ -44,6 +44,10 @@ def has_label(text: str, kind: str) -> bool:
     return _LABELS[kind].search(text[:_MAX_LABEL_LENGTH]) is not None
 
 
+def without_label(text: str, kind: str) -> str:
+    return _LABELS[kind].sub(" ", text)
+
+
 def cell_words(cells: Sequence[Cell], column: int | None) -> str:
     """Return a cell as text on one line; it is empty if the row or the schedule lacks the column."""
     if column is None or column >= len(cells):
@@ -84,6 +88,7 @@ class ScheduleTable:
     """The columns that hold no prices."""
     prices: tuple[PriceColumn, ...]
     rows: tuple[SheetRow, ...] = ()
+    header_rows: tuple[int, ...] = ()
 
     def text(self, cells: Sequence[Cell], field: ScheduleField) -> str:
         return cell_words(cells, self.columns.get(field))
@@ -116,7 +121,10 @@ def find_schedule_tables(sheet: RawTable, overrides: Mapping[str, str]) -> list[
             headers.append(found)
         index = index + 1 if found is None else found[1]
     ends = [start for start, _, _ in headers[1:]] + [len(rows)]
-    return [replace(table, rows=tuple(rows[body:end])) for (_, body, table), end in zip(headers, ends, strict=False)]
+    return [
+        replace(table, rows=tuple(rows[body:end]), header_rows=tuple(number for number, _ in rows[start:body]))
+        for (start, body, table), end in zip(headers, ends, strict=False)
+    ]
 
 
 def _header_at(
@@ -159,7 +167,9 @@ def _heading_texts(cells: Sequence[Cell], overrides: Mapping[str, str]) -> list[
     texts = []
     for column, cell in enumerate(cells[:_MAX_COLUMNS]):
         text = cell_words(cells, column)
-        if not (isinstance(cell, str) or _YEAR.fullmatch(text)):
+        # A CSV file has its numbers as texts, and the unit “Satz” would make their row look like a header.
+        is_number = not isinstance(cell, str) or text.isdecimal()
+        if is_number and not _YEAR.fullmatch(text):
             return []
         texts.append(text)
     has_sentence = any(len(text) > _MAX_HEADING_LENGTH for text in texts)
@@ -274,7 +284,17 @@ def _with_sole_amounts(prices: Sequence[PriceColumn], headings: Sequence[str]) -
     """Take a plain “Price” for the whole quantity, unless a column for amounts stands beside it."""
     if any(price.is_amount for price in prices):
         return tuple(prices)
-    return tuple(replace(price, is_amount=not has_label(headings[price.column], "unit_price")) for price in prices)
+    periods = {price.period for price in prices}
+    lacks_one_off_price = "once" not in periods and periods != {"term"}
+    columns = []
+    for price in prices:
+        heading = headings[price.column]
+        is_amount = not has_label(heading, "unit_price")
+        is_for_no_period = price.period == "term" and not has_label(heading, "term_phrase")
+        # “Purchase price” beside “Annual price” is the one-off cost, and not the sum of both.
+        is_one_off = is_amount and is_for_no_period and lacks_one_off_price
+        columns.append(PriceColumn(price.column, "once" if is_one_off else price.period, is_amount))
+    return tuple(columns)
 
 
 def _with_overrides(table: ScheduleTable, overrides: Mapping[str, str]) -> ScheduleTable:

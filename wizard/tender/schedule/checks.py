@@ -13,6 +13,7 @@ from wizard.model.values.money import to_cents
 from wizard.model.values.text import Text
 from wizard.tender.schedule.empty_cells import describe_empty_cells
 from wizard.tender.schedule.form import Position, ScheduleForm
+from wizard.tender.schedule.line_texts import describe_prices_in_use, line_tasks
 from wizard.tender.schedule.pricing import PricedPosition, PricedSchedule
 from wizard.tender.schedule.tax import describe_other_tax
 
@@ -42,6 +43,14 @@ def describe_unit_of(block: BidBlock) -> Text:
 
 
 def describe_problem(row: PricedPosition) -> Text | None:
+    """Return what the bidder should know about a position's price and its warranty."""
+    on_price = _describe_price_problem(row)
+    if row.short_warranty is None:
+        return on_price
+    return join_texts(filter(None, (on_price, row.short_warranty.text)), " ")
+
+
+def _describe_price_problem(row: PricedPosition) -> Text | None:
     """Return why a position has no price, the difference that the bidder has accepted, or an assumed term."""
     if row.state == "differs":
         return join_texts((difference.text for difference in row.differences), " ")
@@ -77,9 +86,16 @@ def describe_entered_prices(schedule: PricedSchedule) -> Text | None:
     return text.filled(before=total - schedule.entered_net, after=total, currency=schedule.offer.currency)
 
 
-def describe_currency(schedule: PricedSchedule) -> Text:
-    text = Text("The price schedule asks for {asked}, and your bid is in {offered}. Change the currency under Terms.")
-    return text.filled(asked=schedule.form.currency, offered=schedule.offer.currency)
+def describe_other_currency(schedule: PricedSchedule) -> Text | None:
+    line = schedule.other_currency_line
+    if line is None:
+        return None
+    offered = schedule.offer.currency
+    text = Text(
+        "The price schedule asks for {asked} according to {place}, and your bid is in {offered}. "
+        "Change the currency under Terms."
+    )
+    return text.filled(asked=line.other_currency(offered), place=line.place, offered=offered)
 
 
 class TotalLine(NamedTuple):
@@ -123,15 +139,14 @@ def _listed(positions: Sequence[Position]) -> Text:
 
 def schedule_blockers(schedule: PricedSchedule) -> Iterator[Text]:
     """Yield what prevents a final bid with this schedule."""
-    if schedule.has_wrong_currency:
-        yield describe_currency(schedule)
+    yield from filter(None, [describe_other_currency(schedule)])
     yield from (describe_unassigned(schedule, block) for block in schedule.unassigned)
     yield from map(describe_dropped_option, schedule.dropped_options)
     if rows := [row for row in schedule.rows if row.state in ("open", "unpriced")]:
         text = Text("{n:position of the price schedule has|positions of the price schedule have} no price: {names}.")
         yield text.filled(n=len(rows), names=_names(rows))
     for row in schedule.rows:
-        if row.state == "differs":
+        if row.state == "differs" or row.short_warranty is not None:
             yield Text("{label}: {text}", label=row.position.title, text=describe_problem(row))
     if not schedule.is_confirmed:
         yield UNCONFIRMED
@@ -167,6 +182,8 @@ def schedule_tasks(schedule: PricedSchedule) -> Iterator[Text]:
     ):
         if rows := [row for row in schedule.rows if row.state == state]:
             yield text.filled(names=_names(rows))
+    yield from line_tasks(schedule.form, schedule.offer.currency)
+    yield from _option_tasks(schedule)
     priced = [row for row in schedule.rows if row.state == "priced"]
     for row in priced:
         for difference in row.differences:
@@ -199,6 +216,19 @@ def schedule_tasks(schedule: PricedSchedule) -> Iterator[Text]:
     yield from file_notes(schedule)
 
 
+def _option_tasks(schedule: PricedSchedule) -> Iterator[Text]:
+    remarked = schedule.remarked_rows
+    if rows := [row for row in remarked if row.position.is_option]:
+        text = Text(
+            "You offer these positions as options, so your bid’s total leaves them out. "
+            "Check that the buyer’s total does too: {names}."
+        )
+        yield text.filled(names=_names(rows))
+    if rows := [row for row in remarked if not row.position.is_option]:
+        text = Text("Your bid’s total includes these positions, but the form seems to treat them as options: {names}.")
+        yield text.filled(names=_names(rows))
+
+
 def file_notes(schedule: PricedSchedule) -> Iterator[Text]:
     """Yield what the bidder should know about the filled file, and what it still lacks."""
     form = schedule.form
@@ -216,6 +246,7 @@ def file_notes(schedule: PricedSchedule) -> Iterator[Text]:
 
 def schedule_lines(schedule: PricedSchedule) -> Iterator[Text]:
     """Yield each position with its blocks and prices, and then the totals."""
+    yield describe_prices_in_use(schedule.offer.currency)
     for row in schedule.rows:
         contents = describe_contents(row)
         if row.blocks and row.unit_of is None:

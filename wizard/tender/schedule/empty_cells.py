@@ -17,9 +17,10 @@ def describe_empty_cells(schedule: PricedSchedule) -> Text | None:
     form = schedule.form
     written = written_cells(schedule)
     fields = [Text("{words}", words=label) for label in form.remaining]
+    refusals = form.refusals
     for sheet, label, cells in form.open_cells:
         empty = [cell for cell in cells if cell not in written]
-        if empty and sheet not in form.refusals:
+        if empty and sheet not in refusals:
             addresses = ", ".join(_ranges(empty))
             if len(form.sheets) > 1:
                 addresses = f"{sheet}: {addresses}"

@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from dataclasses import dataclass, field
+from collections.abc import Collection, Mapping
+from dataclasses import dataclass, field, replace
 from fractions import Fraction
 from pathlib import Path
-from typing import NamedTuple
+from typing import Final, NamedTuple
 
 from wizard.model.imported.column_meanings import TableInterpretation
 from wizard.model.inputs.price_schedule import BuyerUnit
@@ -14,9 +14,16 @@ from wizard.model.inputs.tender import SHEET_SEPARATOR
 from wizard.model.values.text import Text
 from wizard.tender.buyer_files.calculator import Amount, BuyerFormulas, Calculator, CellId
 from wizard.tender.importer.schedule_columns import Period
+from wizard.tender.schedule.form_lines import FormLine
 
 PositionKey = tuple[str, int]
 """A position's sheet and row."""
+ITEM_PREFIX: Final = "schedule-"
+"""Starts the ID of an item that was added for a position."""
+
+
+def is_added_item(key: str) -> bool:
+    return key.startswith(ITEM_PREFIX)
 
 
 class PriceCell(NamedTuple):
@@ -46,12 +53,16 @@ class Position:
     """The title of its section."""
     is_option: bool = False
     """Whether the buyer's total leaves it out."""
+    is_alternate: bool = False
+    """Whether it is an option only because the form speaks of alternates."""
     amount_cell: CellId | None = None
     """The cell of its row that has its whole amount, with the buyer's rounding."""
     names_sheet: bool = False
     """Whether another sheet has a position with the same number."""
     entered_months: int | None = None
     """The term that the bidder has entered for it."""
+    form_months: int | None = None
+    """The term that the text around the table states."""
 
     @property
     def key(self) -> PositionKey:
@@ -120,8 +131,8 @@ class ScheduleForm:
     """The columns of each sheet of the file."""
     calculation: FormCalculation
     positions: tuple[Position, ...] = ()
-    refusals: Mapping[str, Text] = field(default_factory=dict)
-    """The sheets that stay empty, each with the reason."""
+    faults: Mapping[str, Text] = field(default_factory=dict)
+    """The sheets that stay empty whatever the bidder says, each with the reason."""
     remaining: tuple[str, ...] = ()
     """The labels of the fields outside the table that the bidder fills in."""
     open_cells: tuple[OpenCells, ...] = ()
@@ -132,17 +143,40 @@ class ScheduleForm:
     """The positions in hidden rows, which get no price."""
     doubtful_headings: tuple[str, ...] = ()
     """The headings of price columns that ask to include something that may be a tax."""
-    currency: str | None = None
-    """The currency that its headings name."""
+    lines: tuple[FormLine, ...] = ()
+    """What the file says about its prices."""
+    misread: frozenset[str] = frozenset()
+    """The lines that do not mean what was read from them, according to the bidder."""
     sheet_names: Mapping[str, str] = field(default_factory=dict)
     """The name of each sheet of the file, by its case-folded name."""
+
+    def with_misread(self, lines: Collection[str]) -> ScheduleForm:
+        return self if self.misread == frozenset(lines) else replace(self, misread=frozenset(lines))
+
+    @property
+    def binding_lines(self) -> list[FormLine]:
+        """The lines that the bid has to follow."""
+        return [line for line in self.lines if line.has_reading and line.text not in self.misread]
+
+    @property
+    def refusals(self) -> dict[str, Text]:
+        """The sheets that stay empty, each with the reason."""
+        refusals = dict(self.faults)
+        for line in self.lines:
+            if line.is_gross and line.text not in self.misread:
+                reason = Text("{place} asks for prices including tax, and Rackwright fills in only net prices")
+                for sheet in dict.fromkeys(position.sheet for position in self.positions):
+                    if line.sheet in (None, sheet):
+                        refusals.setdefault(sheet, reason.filled(place=line.place))
+        return refusals
 
     @property
     def sheets(self) -> tuple[str, ...]:
         """The sheets that belong to the schedule."""
-        return tuple(dict.fromkeys((*(position.sheet for position in self.positions), *self.refusals)))
+        return tuple(dict.fromkeys((*(position.sheet for position in self.positions), *self.faults)))
 
     @property
     def is_fillable(self) -> bool:
         """Whether any position can be filled in."""
-        return any(position.sheet not in self.refusals for position in self.positions)
+        refusals = self.refusals
+        return any(position.sheet not in refusals for position in self.positions)

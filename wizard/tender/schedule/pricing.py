@@ -17,7 +17,8 @@ from wizard.model.values.text import Text
 from wizard.model.values.units import MONTHS_PER_YEAR
 from wizard.tender.buyer_files.calculator import Amount, Calculator, CellId
 from wizard.tender.buyer_files.formula_tree import UnknownFormulaError
-from wizard.tender.schedule.form import Position, PositionKey, PriceCell, ScheduleForm
+from wizard.tender.schedule.form import Position, PositionKey, PriceCell, ScheduleForm, is_added_item
+from wizard.tender.schedule.form_lines import FormLine
 from wizard.tender.schedule.proposal import propose_positions
 from wizard.tender.schedule.quantities import (
     Difference,
@@ -28,16 +29,11 @@ from wizard.tender.schedule.quantities import (
     open_months,
     recurring_cells,
 )
+from wizard.tender.schedule.warranties import ShortWarranty, find_short_warranty
 
 PositionState = Literal["priced", "no-charge", "empty", "by-hand", "open", "differs", "unpriced"]
 """``by-hand`` is on a sheet that stays empty. ``unpriced`` has blocks, but these have no price or cost nothing."""
 OPEN_STATES: tuple[PositionState, ...] = ("open", "differs", "unpriced")
-ITEM_PREFIX = "schedule-"
-"""Starts the ID of an item that was added for a position."""
-
-
-def is_added_item(key: str) -> bool:
-    return key.startswith(ITEM_PREFIX)
 
 
 class CellPrice(NamedTuple):
@@ -65,10 +61,11 @@ class PricedPosition:
     unit_of: BidBlock | None = None
     assumed_years: int | None = None
     """The years that its price covers, if the buyer's term is not known."""
+    short_warranty: ShortWarranty | None = None
 
     @property
     def is_open(self) -> bool:
-        return self.state in OPEN_STATES
+        return self.state in OPEN_STATES or self.short_warranty is not None
 
     @property
     def counts_further_years(self) -> bool:
@@ -137,8 +134,20 @@ class PricedSchedule:
         return self.choices.confirmed and not any(row.has_proposal for row in self.rows)
 
     @property
+    def other_currency_line(self) -> FormLine | None:
+        """The first line that asks for another currency than the bid's."""
+        lines = (line for line in self.form.binding_lines if line.sheet not in self.choices.summaries)
+        return next((line for line in lines if line.other_currency(self.offer.currency)), None)
+
+    @property
     def has_wrong_currency(self) -> bool:
-        return self.form.currency not in (None, self.offer.currency)
+        return self.other_currency_line is not None
+
+    @property
+    def remarked_rows(self) -> list[PricedPosition]:
+        """The options that the form seems to count, and the counted positions that it seems to leave out."""
+        options = {position.key for position in self.form.positions if position.is_option}
+        return [row for row in self.rows if row.position.is_option != (row.position.key in options)]
 
     @property
     def is_complete(self) -> bool:
@@ -182,9 +191,13 @@ def match_entries(entries: Sequence[ScheduleEntry], positions: Sequence[Position
 def price_schedule(form: ScheduleForm, offer: Offer, choices: ScheduleChoices) -> PricedSchedule:
     """Return the schedule for an offer in the customer's view. Blocks without a stored position get a proposed one."""
     blocks = {block.key: block for block in bid_blocks(offer)}
+    form = form.with_misread(choices.misread)
     entries = match_entries(choices.entries, form.positions)
+    term_lines = [line for line in form.binding_lines if line.term_months]
     positions = [
-        _with_entered_term(position, entries) for position in form.positions if position.sheet not in choices.summaries
+        _with_decisions(_with_form_term(position, term_lines), entries.get(position.key), blocks)
+        for position in form.positions
+        if position.sheet not in choices.summaries
     ]
     assigned = _stored_positions(positions, entries, blocks)
     free = [block for block in blocks.values() if block.key not in assigned and block.key not in choices.unassigned]
@@ -207,14 +220,17 @@ def price_schedule(form: ScheduleForm, offer: Offer, choices: ScheduleChoices) -
         elif block.is_option and (is_added_item(block.key) or block.key in stored_keys):
             dropped_options.append(block)
     rows = []
+    refusals = form.refusals
+    warranty_lines = [line for line in form.binding_lines if line.warranty_months]
     for position in positions:
         entry = entries.get(position.key)
         contents = tuple(members.get(position.key, ()))
         has_proposal = any(block.key in proposed for block in contents)
         row = PricedPosition(position, "open", entry, contents, has_proposal=has_proposal)
-        rows.append(
-            replace(row, state="by-hand") if position.sheet in form.refusals else _price_row(row, blocks, offer)
-        )
+        if position.sheet in refusals:
+            rows.append(replace(row, state="by-hand"))
+        else:
+            rows.append(_with_short_warranty(_price_row(row, blocks, offer), warranty_lines, offer))
     schedule = PricedSchedule(
         form, choices, offer, tuple(blocks.values()), tuple(rows), tuple(unassigned), tuple(dropped_options)
     )
@@ -222,11 +238,28 @@ def price_schedule(form: ScheduleForm, offer: Offer, choices: ScheduleChoices) -
     return replace(schedule, rows=tuple(_with_buyers_rounding(row, calculator) for row in rows))
 
 
-def _with_entered_term(position: Position, entries: Mapping[PositionKey, ScheduleEntry]) -> Position:
-    entry = entries.get(position.key)
+def _with_form_term(position: Position, lines: Sequence[FormLine]) -> Position:
+    """Give a position the term that the form states. If it states several, the bidder has to choose."""
+    terms = {line.term_months for line in lines if line.concerns(position.sheet, position.row)}
+    return replace(position, form_months=terms.pop()) if len(terms) == 1 else position
+
+
+def _with_decisions(position: Position, entry: ScheduleEntry | None, blocks: Mapping[str, BidBlock]) -> Position:
     if entry is None:
         return position
-    return replace(position, entered_months=entry.term_months)
+    is_option = position.is_option
+    if entry.is_option is not None:
+        is_option = entry.is_option
+    elif position.is_alternate and any(not blocks[key].is_option for key in entry.blocks if key in blocks):
+        is_option = False  # The word only proposes an option, so what the bidder has put here stays in the total.
+    return replace(position, entered_months=entry.term_months, is_option=is_option)
+
+
+def _with_short_warranty(row: PricedPosition, lines: Sequence[FormLine], offer: Offer) -> PricedPosition:
+    if not lines or row.state == "empty":
+        return row
+    sources = row.blocks if row.unit_of is None else (row.unit_of,)
+    return replace(row, short_warranty=find_short_warranty(row.position, sources, lines, offer))
 
 
 def _stored_positions(

@@ -56,6 +56,7 @@ def use_schedule(
     form: ScheduleForm, offer: Offer, choices: ScheduleChoices, unconfirmed: Unconfirmed, *, is_blocked: bool
 ) -> ScheduleUse:
     """Return what a schedule adds to a bid. ``is_blocked`` says whether the bid is a draft for other reasons."""
+    form = form.with_misread(choices.misread)
     refusals = tuple(refusal_tasks(form))
     if not form.sheets and choices.confirmed and not choices.by_hand:
         missing = Text(

@@ -28,10 +28,29 @@ def written_cells(schedule: PricedSchedule) -> dict[CellId, Decimal]:
         if not calculation.implied_totals.get(cell, frozenset()) <= settled:
             continue  # A written total would stay wrong when the bidder completes the draft by hand.
         amount = _result(calculator, cell)
+        if cell in calculation.implied_totals:
+            amount = _with_marked_options(schedule, calculator, cell, amount)
         # An amount of 0 would read as a price in a position that has none yet.
         if isinstance(amount, Decimal) and (amount or (cell.sheet, cell.row) in free_rows):
             cells[cell] = to_cents(amount)
     return cells
+
+
+def _with_marked_options(
+    schedule: PricedSchedule, calculator: Calculator, total: CellId, amount: Decimal | str | None
+) -> Decimal | None:
+    """Return one of our totals without the positions that the bidder has made options; None if it is uncertain."""
+    if not isinstance(amount, Decimal):
+        return None
+    added = schedule.form.calculation.implied_totals[total]
+    for position in (row.position for row in schedule.remarked_rows):
+        if position.key in added:
+            part = _result(calculator, total._replace(row=position.row))
+            if isinstance(part, Decimal):
+                amount -= part
+        elif not position.is_option and position.sheet.casefold() == total.sheet and position.row < total.row:
+            return None  # The form does not say which of its totals counts this position.
+    return amount
 
 
 def schedule_numbers(schedule: PricedSchedule) -> dict[str, SheetNumbers]:

@@ -4,15 +4,18 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from fractions import Fraction
+from functools import partial
 from typing import Final, NamedTuple
 
-from PySide6.QtCore import Qt
+from PySide6.QtCore import Qt, Signal
 from PySide6.QtGui import QGuiApplication
 from PySide6.QtWidgets import QGridLayout, QLabel, QVBoxLayout
 
 from wizard.documents.formatting import truncate_line
 from wizard.model.values.text import Text
 from wizard.tender.schedule.checks import describe_entered_prices, file_notes, refusal_tasks, total_lines
+from wizard.tender.schedule.form import ScheduleForm
+from wizard.tender.schedule.line_texts import QuotedLine, describe_prices_in_use, shown_lines
 from wizard.tender.schedule.pricing import PricedPosition, PricedSchedule
 from wizard.ui.tender.action_row import Action
 from wizard.ui.tender.schedule_table import format_money
@@ -159,6 +162,53 @@ def _results(row: PricedPosition) -> Iterator[AmountLine]:
             yield AmountLine(tr("Unit price, for cell {cell}", cell=cells[0]), amount)
         else:
             yield AmountLine(tr("For each of the cells {first} to {last}", first=cells[0], last=cells[-1]), amount)
+
+
+class LinesCard(Card):
+    """The form's own lines about prices, below the currency and the tax that the bid uses."""
+
+    marked = Signal(object, bool)
+    """A line, and whether it is misread."""
+
+    def __init__(self) -> None:
+        super().__init__()
+        self.body.setContentsMargins(16, 12, 16, 12)
+        self.body.setSpacing(6)
+        self.quoted: list[QuotedLine] = []
+        self.in_use = create_label("", "caption", wrap=True)
+        self._lines = QVBoxLayout()
+        self._lines.setSpacing(4)
+        self._note = create_label("", "caption", wrap=True)
+        self.add(create_label(tr("What the form says about prices"), "name", wrap=True))
+        self.add(self.in_use)
+        self.body.addLayout(self._lines)
+        self.add(self._note)
+
+    def show_form(self, form: ScheduleForm, currency: str) -> None:
+        quoted, note = shown_lines(form, currency)
+        self.in_use.setText(localise(describe_prices_in_use(currency)))
+        show_text(self._note, localise(note) if quoted else tr("No line about prices was found in the form."))
+        if quoted == self.quoted:
+            return
+        self.quoted = quoted
+        clear_layout(self._lines)
+        for quote in quoted:
+            label = create_label(localise(quote.text), wrap=True)
+            self._lines.addWidget(label)
+            label.show()
+            if quote.can_be_misread:
+                self._add_button(quote)
+
+    def _add_button(self, quote: QuotedLine) -> None:
+        text = tr("Follow this line again") if quote.is_misread else tr("This line is misread")
+        button = create_button(text, "link", name="misread-line")
+        button.setAccessibleDescription(localise(quote.text))
+        button.clicked.connect(partial(self._mark, quote))
+        self._lines.addWidget(button, 0, Qt.AlignmentFlag.AlignLeft)
+        button.show()
+
+    def _mark(self, quote: QuotedLine) -> None:
+        self.marked.emit(quote.line, not quote.is_misread)
 
 
 class FileCard(Card):

@@ -89,6 +89,8 @@ class ScheduleEditor:
             for state, label in (("no-charge", tr("No charge")), ("empty", tr("Leave empty"))):
                 clear = partial(self.apply, choices.clear_position, row, None if row.state == state else state)
                 _add_entry(menu, label, "", clear, is_ticked=row.state == state)
+        mark = partial(self.apply, partial(choices.mark_option, is_option=not row.position.is_option), row)
+        _add_entry(menu, tr("This position is an option"), "", mark, is_ticked=row.position.is_option)
         if choices.can_enter_term(row):
             self._add_terms(menu.addMenu(tr("The buyer’s term")), row)
         return menu

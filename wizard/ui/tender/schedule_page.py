@@ -13,16 +13,18 @@ from wizard.model.values.faults import InputFault
 from wizard.model.values.text import Text
 from wizard.tender.schedule import choices
 from wizard.tender.schedule.checks import (
-    describe_currency,
     describe_dropped_option,
     describe_empty_schedule,
+    describe_other_currency,
     describe_unassigned,
     refusal_tasks,
 )
-from wizard.tender.schedule.pricing import PricedPosition, PricedSchedule, is_added_item
+from wizard.tender.schedule.form import is_added_item
+from wizard.tender.schedule.form_lines import FormLine
+from wizard.tender.schedule.pricing import PricedPosition, PricedSchedule
 from wizard.ui.state.session import Session
 from wizard.ui.tender.action_row import Action, ActionRow, Prompt
-from wizard.ui.tender.schedule_cards import FileCard, PositionCard, TotalsCard
+from wizard.ui.tender.schedule_cards import FileCard, LinesCard, PositionCard, TotalsCard
 from wizard.ui.tender.schedule_menu import ScheduleEditor
 from wizard.ui.tender.schedule_table import ScheduleTable
 from wizard.ui.tender.shown_bid import ShownBid
@@ -53,6 +55,11 @@ class SchedulePage(QWidget):
         self.table.selectionModel().currentRowChanged.connect(self._show_position)
         self.totals = TotalsCard()
         self.position = PositionCard()
+        self.lines = LinesCard()
+        self.refused_lines = LinesCard()
+        """The same card, for a form that stays empty."""
+        for card in (self.lines, self.refused_lines):
+            card.marked.connect(self._mark_misread, Qt.ConnectionType.QueuedConnection)
         self.file = FileCard()
         self.file.open_button.clicked.connect(self.file_requested)
         self.file.by_hand_button.clicked.connect(partial(self._set_by_hand, is_by_hand=True))
@@ -62,14 +69,14 @@ class SchedulePage(QWidget):
         column = QVBoxLayout(self)
         column.setContentsMargins(0, 0, 0, 0)
         column.addWidget(self._work, 1)
-        column.addWidget(self._notice, 1, Qt.AlignmentFlag.AlignTop)
+        column.addWidget(self._notice, 1)
 
     def _build_work(self) -> QWidget:
         cards = QWidget()
         side = QVBoxLayout(cards)
         side.setContentsMargins(0, 0, 0, 0)
         side.setSpacing(10)
-        for card in (self.totals, self.position, self.file):
+        for card in (self.totals, self.position, self.lines, self.file):
             side.addWidget(card)
         side.addStretch(1)
         scroll = ScrollPage()
@@ -86,7 +93,7 @@ class SchedulePage(QWidget):
         row.addWidget(scroll)
         return work
 
-    def _build_notice(self) -> Card:
+    def _build_notice(self) -> QWidget:
         card = Card()
         self.notice = create_label("", wrap=True)
         card.add(self.notice)
@@ -99,7 +106,16 @@ class SchedulePage(QWidget):
         row.addWidget(self.open_button)
         row.addStretch(1)
         card.body.addLayout(row)
-        return card
+        cards = QWidget()
+        column = QVBoxLayout(cards)
+        column.setContentsMargins(0, 0, 0, 0)
+        column.setSpacing(10)
+        column.addWidget(card)
+        column.addWidget(self.refused_lines)
+        column.addStretch(1)
+        scroll = ScrollPage()
+        scroll.setWidget(cards)
+        return scroll
 
     @property
     def initial_focus(self) -> QWidget:
@@ -114,13 +130,21 @@ class SchedulePage(QWidget):
             return
         self.table.show_schedule(bid.schedule)
         self.totals.show_schedule(bid.schedule)
+        self.lines.show_form(bid.schedule.form, bid.schedule.offer.currency)
         self.file.show_schedule(bid.schedule)
         self.strip.show_prompt(self._prompt(bid.schedule))
         self._show_position()
 
     def _show_notice(self, bid: ShownBid) -> None:
         form = None if bid.opened is None else bid.opened.schedule
-        is_by_hand = form is not None and form.is_fillable and self._session.project.tender_schedule.by_hand
+        stored = self._session.project.tender_schedule
+        if form is not None:
+            form = form.with_misread(stored.misread)
+        self.refused_lines.hide()
+        if form is not None and form.lines and not form.is_fillable and bid.draft is not None:
+            self.refused_lines.show_form(form, bid.draft.offer.currency)
+            self.refused_lines.show()
+        is_by_hand = form is not None and form.is_fillable and stored.by_hand
         if form is None or not form.sheets:
             text = Text(
                 "No price schedule was found, so the bid gets Rackwright’s own price sheet. If the buyer prescribes a "
@@ -138,8 +162,10 @@ class SchedulePage(QWidget):
         self.resume_button.setVisible(is_by_hand)
 
     def _prompt(self, schedule: PricedSchedule) -> Prompt | None:
-        if schedule.has_wrong_currency:
-            return Prompt(localise(describe_currency(schedule)))
+        if (line := schedule.other_currency_line) is not None:
+            mark = partial(self._mark_misread, line, is_misread=True)
+            action = Action(tr("This line is misread"), "misread-currency", mark)
+            return Prompt(localise(describe_other_currency(schedule)), [action])
         loose = (*schedule.unassigned, *schedule.dropped_options)
         if not loose:
             return None
@@ -194,6 +220,11 @@ class SchedulePage(QWidget):
     def _mark_summary(self) -> None:
         if (row := self.table.current) is not None:
             self._editor.apply(choices.mark_summary, row.position.sheet)
+
+    def _mark_misread(self, line: FormLine, is_misread: bool) -> None:
+        project = choices.mark_misread(self._session.project, line, is_misread=is_misread)
+        self._session.apply_change(project, Text("Price schedule"))
+        self.initial_focus.setFocus()
 
     def _unmark_summaries(self) -> None:
         self._session.apply_change(choices.change_choices(self._session.project, summaries=()), Text("Price schedule"))

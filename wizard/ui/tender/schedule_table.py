@@ -14,6 +14,7 @@ from PySide6.QtWidgets import QAbstractItemView, QLineEdit, QWidget
 from wizard.model.values.money import to_cents
 from wizard.model.values.text import Text
 from wizard.tender.schedule.checks import describe_contents, describe_problem
+from wizard.tender.schedule.form import PositionKey
 from wizard.tender.schedule.pricing import PricedPosition, PricedSchedule
 from wizard.ui import theme
 from wizard.ui.models.grid import AnyModelIndex
@@ -260,8 +261,8 @@ class ScheduleTable(TableView):
         if earlier is schedule:
             return
         rows = list(_table_rows(schedule))
-        has_same_rows = earlier is not None and earlier.choices.summaries == schedule.choices.summaries
-        if earlier is not None and earlier.form is schedule.form and has_same_rows:
+        is_same_file = earlier is not None and earlier.form.positions is schedule.form.positions
+        if earlier is not None and is_same_file and _row_order(earlier) == _row_order(schedule):
             before = self.rows.all_records()
             self.rows.update_rows(rows)
             changed = [number for number, row in enumerate(rows) if _height_key(row) != _height_key(before[number])]
@@ -270,6 +271,7 @@ class ScheduleTable(TableView):
             else:
                 self._scheduler.run(self.fit_row_heights_in_steps(changed))
             return
+        selected = self.current if is_same_file else None
         self.rows.set_records(rows)
         self.clearSpans()
         for number, row in enumerate(rows):
@@ -278,7 +280,10 @@ class ScheduleTable(TableView):
         longest = max((row.position.number for row in schedule.rows), key=len, default="")
         self.setColumnWidth(NUMBER, min(max(self.fontMetrics().horizontalAdvance(longest) + 26, 48), 140))
         self._fit()
-        self.select_where(lambda row: row.is_open)
+        if selected is not None:  # A position that has become an option stays selected in its new place.
+            self.select_where(lambda row: row.position.key == selected.position.key)
+        if self.current is None:
+            self.select_where(lambda row: row.is_open)
         if self.current is None:
             self.select_where(lambda row: True)
 
@@ -334,6 +339,10 @@ class ScheduleTable(TableView):
         self.setColumnWidth(CONTENTS, max(round(free * _CONTENTS_SHARE), 170))
         self.setColumnWidth(TEXT, max(free - self.columnWidth(CONTENTS), 150))
         self._scheduler.run(self.fit_row_heights_in_steps(range(self.rows.rowCount())))
+
+
+def _row_order(schedule: PricedSchedule) -> list[tuple[PositionKey, bool]]:
+    return [(row.position.key, row.position.is_option) for row in schedule.rows]
 
 
 def _height_key(row: ScheduleRow) -> object:
