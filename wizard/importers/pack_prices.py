@@ -12,7 +12,7 @@ from wizard.importers.files.tables import Cell
 from wizard.model.imported.column_meanings import cell_as_text
 from wizard.model.parts.price_mapping import MONEY_FIELDS, PriceMapping
 
-_COUNT: Final = re.compile(r"(?<![\d.,])\d{1,4}(?![.,]?\d)")
+_COUNT: Final = re.compile(r"(?<![\d.,])(\d{1,4})(?:[.,]00?)?(?![.,]?\d)")
 _MAX_REMARK_LENGTH: Final = 80
 
 

@@ -134,6 +134,7 @@ def test_importing_a_list_again_withdraws_the_used_parts_that_it_once_sold_as_ne
     ("headings", "cells", "cost"),
     [
         (["Pack size", "Price per pack"], [2, 3800], 1900),
+        (["Pack size", "Price per pack"], ["2.0", 3800], 1900),
         (["VPE", "Preis je VPE"], ["4 Stück", 7600], 1900),
         (["Pack size", "Unit price"], [10, 1900], 1900),
         (["Pack size", "Price"], [1, 1900], 1900),
