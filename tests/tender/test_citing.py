@@ -88,22 +88,21 @@ def test_storage_has_tb_rounded_down_and_its_earlier_digest():
 
 @pytest.mark.parametrize("text", ["Site RTO of 2 hours", "RTO bei Standortausfall: 4 Stunden, getestet"])
 def test_a_sites_restart_is_not_shown_a_nodes(text):
-    assert hinted_facts(Row(text).answer) == ()
-    assert hinted_facts(Row("A tested RTO of 2 hours").answer) == (FACTS["restart"],)
+    assert Row(text).answer.hinted == ()
+    assert hinted_facts(Row("A tested RTO of 2 hours").answer, ())[0] == FACTS["restart"]
 
 
 def test_words_a_statement_and_a_figure_reach_the_buyer_together():
     row = Row("A distributed firewall with rules per VM")
-    (statement,) = ticked_facts(row.project, row.answer)
-    assert row.do(toggle_fact, statement) == "open"
+    statement, *_ = hinted_facts(row.answer, row.facts)
     assert ticked_facts(row.project, row.answer) == ()
-    row.do(toggle_fact, statement)
+    assert row.do(toggle_fact, statement) == "open"
     row.do(toggle_fact, FACTS["servers"])
     assert row.do(with_words, HARDWARE, "comment", "We set it up.") == "open"
     row.do(with_status, HARDWARE, "fulfilled")
     assert str(row.answer.comment) == f"We set it up. {statement.value} Nodes: 5"
     row.do(with_status, HARDWARE, "not")
-    assert str(row.answer.comment) == "We set it up. Nodes: 5"
+    assert str(row.answer.comment) == f"We set it up. {statement.value} Nodes: 5"
 
 
 def test_neither_a_tick_nor_words_confirm_a_changed_fact():

@@ -25,7 +25,6 @@ from wizard.tender.answers import (
     confirm_answers,
     copy_shown_figures,
     describe_proposed_column,
-    shown_figures,
 )
 from wizard.tender.citing import toggle_fact
 from wizard.tender.confirmation import needs_hardware
@@ -182,7 +181,7 @@ def _with_marks(project: Project, requirement_list: RequirementList, choices: li
 def _with_copies(
     project: Project, requirement_list: RequirementList, answers: Sequence[Answer], names: list[str]
 ) -> Project:
-    with_figures = {answer.requirement.position: answer for answer in answers if shown_figures(answer)}
+    with_figures = {answer.requirement.position: answer for answer in answers if answer.hinted}
     for name in names:
         rows = _rows_named(requirement_list, name, lambda row: row.position in with_figures)
         if not rows:

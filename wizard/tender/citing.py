@@ -10,7 +10,9 @@ from wizard.model.values.faults import InputFault
 from wizard.model.values.text import Text
 from wizard.tender.answers import MAX_HINTS, change_bidder_answer
 from wizard.tender.confirmation import AWAITED_BACKUP, record_figures
-from wizard.tender.feature_statements import bundled_statements, find_statement
+from wizard.tender.feature_statements import bundled_statements, matching_features
+from wizard.tender.parsing.parser import stated_minimums
+from wizard.tender.suggestions import Suggestion
 
 
 def has_fixed_facts(answer: Answer) -> bool:
@@ -18,32 +20,31 @@ def has_fixed_facts(answer: Answer) -> bool:
     return answer.link is not None or (answer.status is not None and not answer.own)
 
 
-def hinted_facts(answer: Answer) -> tuple[Proof, ...]:
-    """Return the facts that may bear on a row, the statement first."""
+def hinted_facts(answer: Answer, proofs: Sequence[Proof]) -> tuple[Proof, ...]:
+    """Return the facts that may bear on a row, the best first. A row that names an amount begins with the figures."""
     if has_fixed_facts(answer):
         return ()
-    statement = find_statement(answer.requirement)
-    facts = answer.hinted if statement is None else (statement.fact, *answer.hinted)
+    features = matching_features(answer.requirement, proofs)
+    asks_figure = answer.is_missed or answer.falls_short or any(stated_minimums(answer.requirement.full_text))
+    facts = (*answer.hinted, *features) if asks_figure else (*features, *answer.hinted)
     return _distinct(facts)[:MAX_HINTS]
 
 
 def short_facts(answer: Answer) -> tuple[Proof, ...]:
-    """Return the figures that contradict a yes."""
+    """Return the facts that contradict a yes."""
     if not (answer.is_missed or answer.falls_short):
-        return ()
+        return answer.opposed
     sizes = tuple(fact for fact in answer.hinted if fact.amount and fact.amount.unit in ("bytes", "gigahertz"))
     short = answer.short_cited or (sizes if not answer.is_missed else ()) or answer.hinted
     return _distinct((*answer.lacking, *short))
 
 
 def ticked_facts(project: Project, answer: Answer) -> tuple[Proof, ...]:
-    """Return the facts that an answer cites. An open row starts with its statement."""
+    """Return the facts that an answer cites."""
     stored = answer.requirement.own_answer(project.tender)
     statement = None
     if stored is not None and stored.statement is not None:
         statement = bundled_statements().get(stored.statement)
-    elif answer.status is None:
-        statement = find_statement(answer.requirement)
     return _distinct(answer.proofs if statement is None else (statement.fact, *answer.proofs))
 
 
@@ -65,10 +66,11 @@ def toggle_fact(project: Project, answer: Answer, fact: Proof) -> Project:
 
 
 def with_status(project: Project, answer: Answer, hardware: str, status: AnswerStatus) -> Project:
-    """Answer a row with its ticked facts. Only a yes keeps a statement, and a no gets the figures that miss the row."""
+    """Answer a row with its ticked facts. A no without any gets the figures that miss the row."""
     facts: Sequence[Proof] = ticked_facts(project, answer)
     if status not in MET_STATUSES:
-        facts = [fact for fact in facts if not fact.is_statement and not has_fixed_facts(answer)]
+        if has_fixed_facts(answer):
+            facts = ()
         # For a requirement that was not parsed, the figures only share a word with it.
         if not facts and answer.is_understood:
             facts = answer.hinted
@@ -93,14 +95,20 @@ def with_words(project: Project, answer: Answer, hardware: str, field: str, word
     return change_bidder_answer(project, requirement, **changes)
 
 
+def with_earlier_answer(project: Project, answer: Answer, hardware: str, suggestion: Suggestion) -> Project:
+    """Take over the words and the statements of an earlier answer, but not its yes or no."""
+    if words := suggestion.earlier.answer.comment:
+        project = with_words(project, answer, hardware, "comment", words)
+    facts = _distinct((*ticked_facts(project, answer), *suggestion.statements))
+    return _with_facts(project, answer, facts[:MAX_CITED_FACTS]) if suggestion.statements else project
+
+
 def _with_facts(project: Project, answer: Answer, facts: Sequence[Proof]) -> Project:
     stored = answer.requirement.own_answer(project.tender)
     # A fact that has changed keeps its old digest, so that the answer still has to be confirmed.
     recorded = {} if stored is None else {figure.key: figure for figure in stored.copied}
     copied = tuple(recorded.get(figure.key, figure) for figure in record_figures(facts))
-    # The empty key keeps an open row from starting with its statement again.
-    statement = None if find_statement(answer.requirement) is None else ""
-    return change_bidder_answer(project, answer.requirement, copied=copied, figures=None, statement=statement)
+    return change_bidder_answer(project, answer.requirement, copied=copied, figures=None, statement=None)
 
 
 def _distinct(facts: Sequence[Proof]) -> tuple[Proof, ...]:

@@ -296,16 +296,15 @@ class TenderService:
         from wizard.model.inputs.tender import EarlierAnswer
         from wizard.persistence.faults import SaveFault
         from wizard.persistence.tender_history import add_to_answer_history
+        from wizard.tender.feature_statements import STATEMENT_KEY_PREFIX
 
         source = (project.customer.name or project.title or "–")[:200]
-        answers = [
-            EarlierAnswer(
-                answer=answer.model_copy(update={**dict.fromkeys(_OF_ONE_BID), "figures": (), "copied": ()}),
-                source=source,
-            )
-            for answer in project.tender
-            if answer.status
-        ]
+        answers = []
+        for answer in project.tender:
+            if answer.status:
+                statements = tuple(cited for cited in answer.copied if cited.key.startswith(STATEMENT_KEY_PREFIX))
+                general = answer.model_copy(update={**dict.fromkeys(_OF_ONE_BID), "figures": (), "copied": statements})
+                answers.append(EarlierAnswer(answer=general, source=source))
         if answers:
             with suppress(SaveFault):
                 add_to_answer_history(answers)

@@ -23,6 +23,7 @@ from wizard.model.results.backup import RAIDZ_RESTORE
 from wizard.model.sales.offer import Offer
 from wizard.model.values.judgement import Level
 from wizard.model.values.text import Language, Text
+from wizard.tender.feature_statements import statement_of
 from wizard.tender.items import bid_facts, describe_item_question, is_absent, unproven_work
 from wizard.tender.shortfalls import doubtful_figures
 
@@ -88,6 +89,9 @@ def answer_tasks(answers: Sequence[Answer]) -> Iterator[BidTask]:
         if answer.status in MET_STATUSES and answer.is_explained and (answer.is_missed or answer.falls_short):
             text = Text("In {name}, the bid has “{figure}”.", name=row.name, figure=answer.hint or "")
             yield BidTask("compare", text, Text("You explained a yes"), row=row)
+        if answer.status in MET_STATUSES and not answer.is_explained and _cites_partial_statement(answer):
+            text = Text("Your yes to {name} cites a statement that says “partly”.", name=row.name)
+            yield BidTask("compare", text, Text("You answered yes"), row=row)
         if answer.status in MET_STATUSES and answer.doubted:
             yield BidTask(
                 "compare", describe_item_question(row.name, answer.doubted), Text("You answered yes"), row=row
@@ -105,6 +109,10 @@ def answer_tasks(answers: Sequence[Answer]) -> Iterator[BidTask]:
     for title, rows in without_yes.items():
         text = Text("{rows:title}. A scored row does not exclude the bid.")
         yield BidTask("compare", text.filled(rows=name_requirements([row.name for row in rows])), title, row=rows[0])
+
+
+def _cites_partial_statement(answer: Answer) -> bool:
+    return any(statement.verdict == "partly" for statement in filter(None, map(statement_of, answer.proofs)))
 
 
 def amount_tasks(answers: Sequence[Answer]) -> Iterator[BidTask]:

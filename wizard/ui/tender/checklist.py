@@ -195,6 +195,8 @@ class BidChecklist(ScrollPage):
         for fact in short_facts(answer):
             if fact.key in _TERM_PATHS:
                 action = Action(tr("Go to the field"), "enter-term", self.fields[_TERM_PATHS[fact.key]].setFocus)
+        if answer.opposed:  # Only the row itself can mend this.
+            return CheckLine(title, text, (self._show_row(row),))
         return CheckLine(title, text, (self._show_row(row), *(fix.actions or [action])), fix.amount)
 
     def _offer_blockers(self, offer: Offer) -> Iterator[CheckLine]:

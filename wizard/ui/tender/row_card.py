@@ -24,6 +24,7 @@ from wizard.tender.citing import (
     short_facts,
     ticked_facts,
     toggle_fact,
+    with_earlier_answer,
     with_status,
     with_words,
 )
@@ -163,7 +164,7 @@ class RowCard(Card):
 
     def _show_facts(self, answer: Answer) -> None:
         ticked = ticked_facts(self._session.project, answer)
-        hinted = hinted_facts(answer)
+        hinted = hinted_facts(answer, self._bid.proofs)
         further = [fact for fact in ticked if fact.key not in {hint.key for hint in hinted}][:MAX_CITED_FACTS]
         short = short_facts(answer)
         self._fact_columns.setStretch(0, bool(hinted))
@@ -182,7 +183,8 @@ class RowCard(Card):
         if suggestion is None:
             return
         earlier = suggestion.earlier.answer
-        self._earlier_words.setText(tr("“{words}”", words=truncate_line(earlier.comment or "", _MAX_QUOTE_LENGTH)))
+        words = " ".join(filter(None, (earlier.comment, *map(describe_fact, suggestion.statements))))
+        self._earlier_words.setText(tr("“{words}”", words=truncate_line(words, _MAX_QUOTE_LENGTH)))
         text = tr(
             "{source}, answered “{status}”: {text}",
             source=suggestion.earlier.source or tr("This bid"),
@@ -274,10 +276,9 @@ class RowCard(Card):
         self._change(toggle_fact, self._answer, fact)
 
     def use_earlier_words(self) -> None:
-        """Fill the field, without answering the row."""
+        """Fill the field and cite the same statements, without answering the row."""
         if self._suggestion is not None:
-            words = self._suggestion.earlier.answer.comment
-            self._change(with_words, self._answer, self._bid.hardware, "comment", words)
+            self._change(with_earlier_answer, self._answer, self._bid.hardware, self._suggestion)
 
     def _set_words(self, field: str, words: str) -> None:
         key = f"tender.{not_none(self._answer).requirement.position}.{field}"
