@@ -54,7 +54,7 @@ def test_every_statement_has_a_source_a_version_and_a_verdict():
 @pytest.mark.parametrize(
     ("text", "key"),
     [
-        ("VMs must be moved between hosts without downtime", "statement/live-migration"),
+        ("A counterpart of vMotion is required", "statement/live-migration"),
         ("Anti-Affinitätsregeln für VMs", "statement/affinity"),
         ("Wiederherstellung einzelner Dateien aus der Sicherung", "statement/file-restore"),
         ("The hypervisor shall provide high availability for virtual machines.", "statement/ha"),
@@ -106,7 +106,7 @@ def test_the_search_finds_a_statement_by_its_keywords(query):
 
 
 def test_an_answer_that_only_cites_a_statement_is_suggested_in_the_next_tender():
-    service = TenderService()
+    service = TenderService(size=None)
     service.remember_answers(answered("Highly available VMs, as usual", "ha", "fulfilled"))
     project = deal_of(3).project
     row = answer_of("The VMs must be highly available, as usual")

@@ -29,7 +29,6 @@ _PROVING_KEYS: Final = {
 """For each feature that a statement can need, the start of the key of the fact that shows it in the bid."""
 _MAX_COUNTED_LETTERS: Final = 24
 """A longer match is mostly the gap between two keywords."""
-_REGEX_SIGNS: Final = re.compile(r"\\[a-z]\*?|\(\?:|\.\{[\d,]+\}|[()?]")
 
 
 @dataclass(frozen=True)
@@ -141,9 +140,9 @@ def matching_features(requirement: Requirement, proofs: Sequence[Proof]) -> list
 
 
 def has_keyword(fact: Proof, query: str) -> bool:
-    """Return whether a search text has one of a fact's keywords, or is a part of one."""
+    """Return whether a search text has one of a fact's keywords, or consists of parts of them."""
     if fact.key not in _keywords():
         return False
-    query = " ".join(query.casefold().split())
-    plain_words = _REGEX_SIGNS.sub("", _keywords()[fact.key].replace("[ -]", " ").replace("[- ]", " "))
-    return query in plain_words or _compiled(fact.key).search(query) is not None
+    words = query.casefold().split()
+    is_part_of_keywords = all(word in _keywords()[fact.key] for word in words)
+    return is_part_of_keywords or _compiled(fact.key).search(" ".join(words)) is not None
