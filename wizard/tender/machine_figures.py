@@ -29,7 +29,7 @@ _ADJECTIVES: Final = (
     r"[\w-]*[ -])*"
 )
 _SIZE: Final = r"\d+(?:[.,]\d+)? ?[gt]i?b\b(?!/s|ps)"
-_SPEED: Final = r"(\d+)(?:/\d+)* ?(?:gbit|gbe|gb/s|gbps|ge\b|g\b)"
+_SPEED: Final = r"(\d+)(?:/\d+)* ?(?:gbit|gbe|gbase|gb/s|gbps|ge\b|g\b)"
 _NOUNS: Final = {
     "cores": r"cores?|kernen?|prozessorkernen?",
     "threads": r"threads",
@@ -106,7 +106,8 @@ def _number(word: str) -> int:
     return NUMBER_WORDS.get(word) or int(word)
 
 
-def _asked_count(subject: str, text: str) -> int:
+def asked_count(subject: str, text: str) -> int:
+    """Return the smallest number of cores, drives, servers or the like that a lower-case text names, or else 0."""
     counts = (_number(match[1] or match[2]) for match in _COUNTED[subject].finditer(text))
     return min(counts, default=0)
 
@@ -122,16 +123,16 @@ def _below(figures: Sequence[Proof], asked: int | Fraction) -> Sequence[Proof]:
 
 def _fewer_machines(text: str, machine: NamedMachine, proofs: Sequence[Proof]) -> Sequence[Proof]:
     key = "servers" if machine == "node" else "backup servers"
-    return _below([proof for proof in proofs if proof.key == key], _asked_count(key, text))
+    return _below([proof for proof in proofs if proof.key == key], asked_count(key, text))
 
 
 def _smaller_counts(text: str, figures: dict[str, list[Proof]]) -> Iterator[Proof]:
-    cores = _asked_count("cores", text)
+    cores = asked_count("cores", text)
     if (product := _CORES_OF_ALL_PROCESSORS.search(text)) is not None:
         cores = _number(product[1]) * int(product[2])
     yield from _below(figures.get("processor cores" if _PER_PROCESSOR.search(text) else "cores", ()), cores)
     for subject in ("threads", "processors"):
-        yield from _below(figures.get(subject, ()), _asked_count(subject, text))
+        yield from _below(figures.get(subject, ()), asked_count(subject, text))
 
 
 def _sizes(text: str, *, is_memory: bool = False) -> list[int | Fraction]:
@@ -154,7 +155,7 @@ def _smaller_drives(text: str, data: Sequence[Proof], boot: Sequence[Proof]) -> 
     is_for_boot = re.search(r"boot|system|\bos\b|m\.2", text) is not None
     drives = boot if is_for_boot else data
     sizes = _sizes(text)
-    count = _asked_count("drives", text)
+    count = asked_count("drives", text)
     least = min(sizes, default=0) if count else 0
     if (sized := _SIZED.search(text)) is not None:
         count = _number(sized[1])
@@ -171,8 +172,10 @@ def _fewer_ports(text: str, figures: Sequence[Proof]) -> Sequence[Proof]:
         return ()
     asked = _FAST_PORTS.search(text)
     if asked is None:
-        return _below([proof for proof in figures if not proof.speed], _asked_count("ports", text))
+        return _below([proof for proof in figures if not proof.speed], asked_count("ports", text))
     by_speed = [proof for proof in figures if proof.speed and "ethernet" in proof.kinds]
     installed = [proof for proof in by_speed if "installed" in proof.key] or by_speed
-    fast_enough = sum(_amount(proof) for proof in installed if (proof.speed or 0) >= int(asked[2]))
+    is_copper = re.match(r"[^,;]{0,8}?(?:-t\b|rj.?45|kupfer|copper)", text[asked.end() :]) is not None
+    suitable = [proof for proof in installed if "rj45" in proof.kinds or not is_copper]
+    fast_enough = sum(_amount(proof) for proof in suitable if (proof.speed or 0) >= int(asked[2]))
     return installed if fast_enough < _number(asked[1]) else ()

@@ -202,3 +202,15 @@ def test_a_lump_sum_of_the_bid_is_compared_with_several_days(tmp_path):
     (difference,) = first_row(form_with(tmp_path, "Workshop | 5 | days"), project).differences
     assert str(difference.text) == "The buyer asks for 5 days, and your bid has a lump sum."
     assert not choices.can_adopt(difference), "that would multiply the lump sum"
+
+
+@pytest.mark.parametrize(("nodes", "differences"), [(3, []), (4, [("quantity", 4, 3)])])
+def test_one_cluster_of_several_nodes_is_compared_by_its_nodes(tmp_path, nodes, differences):
+    form = form_with(tmp_path, f"Cluster of {nodes} nodes | 1 | set")
+    (block,) = (block for block in schedule_of(form, BID).blocks if block.kind == "nodes")
+    assert differences_of(first_row(form, with_blocks(form, block.key))) == differences
+
+
+def test_a_pair_is_two(tmp_path):
+    form = form_with(tmp_path, "Goods | 1 | pair")
+    assert differences_of(first_row(form, with_blocks(form, "rack"))) == []

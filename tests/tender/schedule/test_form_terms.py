@@ -181,3 +181,11 @@ def test_the_period_of_a_warranty_does_not_hide_the_term_beside_it(tmp_path):
     form = form_of(tmp_path, HEAD, "1 | Node with 3 years warranty and 5 years subscription | 3", RACKS)
     project = assign(form, assign(form, WITH_WARRANTY, "nodes", "1"), "pve", "1")
     assert [difference.asked for difference in schedule_of(form, project).rows[0].differences] == [60]
+
+
+def test_a_tax_to_be_worked_into_the_prices_and_a_maintenance_period_are_read(tmp_path):
+    tax = "Die Umsatzsteuer ist in die Einheitspreise einzurechnen."
+    maintenance = "All hardware shall be covered by on-site maintenance for five (5) years."
+    term = "Die Vertragslaufzeit reicht vom 01.04.2027 bis zum 31.03.2032."
+    form = form_of(tmp_path, tax, maintenance, term, HEAD, *ROWS)
+    assert [(line.is_gross, line.warranty_months) for line in form.lines] == [(True, None), (False, 60), (False, None)]

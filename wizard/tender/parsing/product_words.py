@@ -89,7 +89,8 @@ HARDWARE_WORDS: tuple[tuple[str, str], ...] = (
     (
         "warranty",
         # “hardware warranty period”
-        r"(?:hardware-?)?(?:garantie|gewährleistung)(?:s?(?:zeit|dauer|frist))?|(?:hardware )?warranty(?: period)?",
+        r"(?:hardware-?|hersteller-?)?(?:garantie|gewährleistung)(?:s?(?:zeit|dauer|frist))?|"
+        r"(?:hardware )?warranty(?: period)?",
     ),
     ("+on site", r"vor[- ]ort(?:[- ]service)?|on[- ]?site(?: service)?"),  # “on-site service”
     (

@@ -263,7 +263,8 @@ def _names_prices(sentence: str) -> bool:
 
 
 def _is_about_prices(sentence: str) -> bool:
-    return _names_prices(sentence) or may_state_tax(sentence) or bool(currencies_in(sentence))
+    names_term = has_label(sentence, "contract_term")
+    return names_term or _names_prices(sentence) or may_state_tax(sentence) or bool(currencies_in(sentence))
 
 
 def _is_about_total(sentence: str) -> bool:
