@@ -16,6 +16,7 @@ from wizard.tender.items import bid_facts
 from wizard.tender.row_states import row_state
 from wizard.tender.service import TenderService
 from wizard.tender.suggestions import AnswerSuggester
+from wizard.tender.tasks import statement_tasks
 
 HARDWARE = "0" * 16
 
@@ -91,6 +92,13 @@ def test_a_yes_that_cites_a_no_needs_words_and_a_no_keeps_the_statement():
     assert row_state(answer_of(text, project)) == "yes"
     refused = answer_of(text, answered(text, "snmp", "not"))
     assert refused.comment.render(ENGLISH) == str(bundled_statements()["snmp"].text)
+
+
+def test_the_checklist_names_a_yes_beside_a_no_that_is_not_cited():
+    text = "Alerts shall be sent as SNMP v3 traps."
+    project = with_status(deal_of(3).project, answer_of(text), HARDWARE, "fulfilled")
+    (task,) = statement_tasks([answer_of(text, project)], deal_of(30).offer)
+    assert str(task.text).endswith(str(bundled_statements()["snmp"].text))
 
 
 def test_a_cited_statement_blocks_a_yes_once_the_bid_lacks_its_feature():

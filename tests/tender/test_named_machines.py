@@ -1,6 +1,7 @@
 """A row is compared with the machine that it names, also if it is understood only in part."""
 
 import random
+from dataclasses import replace
 
 import pytest
 
@@ -10,6 +11,7 @@ from wizard.model.inputs.tender import Requirement
 from wizard.model.values.units import GIB
 from wizard.tender.answers import propose_answer
 from wizard.tender.items import bid_facts
+from wizard.tender.tasks import answer_tasks
 
 pytestmark = pytest.mark.slow
 
@@ -77,6 +79,7 @@ def test_a_yes_never_passes_against_a_smaller_figure_of_the_named_machine(deal, 
         ("Each node: 4 x 25 GbE SFP28 and 2 x 1 GbE, with LACP", False),
         ("The backup server needs 4 ports with 25 Gbit/s", True),
         ("The backup server needs 2 x 10 GbE to the core switches", False),
+        ("Pro Knoten sind zusätzlich zu den SFP28-Ports zwei 10GBase-T-Ports vorzusehen.", True),
         ("2 backup servers of the same make", True),
         ("8 identical nodes with hot-swap fans", True),
         ("Each node: 512 GB RAM, expandable to 2 TB", False),
@@ -106,3 +109,15 @@ def test_a_machine_without_that_figure_gets_no_other_one(answer, row):
     result = answer(*row)
     assert result.status is None
     assert [fact.key for fact in result.hinted if fact.key not in ("item/switches", "backup servers")] == []
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "A separate management server with 8 cores and 32 GB RAM shall be supplied.",
+        "Each of the switches shall provide 48 x 25 GbE ports and 6 x 100 GbE uplinks.",
+    ],
+)
+def test_the_checklist_names_a_yes_to_figures_that_nothing_compares(answer, text):
+    yes = replace(answer(text), status="fulfilled", own=True)
+    assert any("does not compare" in str(task.text) for task in answer_tasks([yes]))

@@ -23,7 +23,7 @@ from wizard.model.results.backup import RAIDZ_RESTORE
 from wizard.model.sales.offer import Offer
 from wizard.model.values.judgement import Level
 from wizard.model.values.text import Language, Text
-from wizard.tender.feature_statements import statement_of
+from wizard.tender.feature_statements import matching_features, statement_of
 from wizard.tender.items import bid_facts, describe_item_question, is_absent, unproven_work
 from wizard.tender.shortfalls import doubtful_figures
 
@@ -89,9 +89,9 @@ def answer_tasks(answers: Sequence[Answer]) -> Iterator[BidTask]:
         if answer.status in MET_STATUSES and answer.is_explained and (answer.is_missed or answer.falls_short):
             text = Text("In {name}, the bid has “{figure}”.", name=row.name, figure=answer.hint or "")
             yield BidTask("compare", text, Text("You explained a yes"), row=row)
-        if answer.status in MET_STATUSES and not answer.is_explained and _cites_partial_statement(answer):
-            text = Text("Your yes to {name} cites a statement that says “partly”.", name=row.name)
-            yield BidTask("compare", text, Text("You answered yes"), row=row)
+        if answer.status in MET_STATUSES and answer.is_about_other_machine and not answer.falls_short:
+            text = Text("Requirement {name} states figures for a device that Rackwright does not compare. Check them.")
+            yield BidTask("compare", text.filled(name=row.name), Text("You answered yes"), row=row)
         if answer.status in MET_STATUSES and answer.doubted:
             yield BidTask(
                 "compare", describe_item_question(row.name, answer.doubted), Text("You answered yes"), row=row
@@ -111,8 +111,29 @@ def answer_tasks(answers: Sequence[Answer]) -> Iterator[BidTask]:
         yield BidTask("compare", text.filled(rows=name_requirements([row.name for row in rows])), title, row=rows[0])
 
 
-def _cites_partial_statement(answer: Answer) -> bool:
-    return any(statement.verdict == "partly" for statement in filter(None, map(statement_of, answer.proofs)))
+def statement_tasks(answers: Sequence[Answer], offer: Offer) -> Iterator[BidTask]:
+    """Yield each yes that a statement on its subject puts in doubt, and one line for those that rest on statements."""
+    unexplained = [
+        answer for answer in answers if answer.own and answer.status in MET_STATUSES and not answer.is_explained
+    ]
+    proofs = bid_facts(offer) if unexplained else ()
+    resting = []
+    for answer in unexplained:
+        row = answer.requirement
+        cited = list(filter(None, map(statement_of, answer.proofs)))
+        best = next(map(statement_of, matching_features(row, proofs)), None)
+        if any(statement.verdict == "partly" for statement in cited):
+            text = Text("Your yes to {name} cites a statement that says “partly”.", name=row.name)
+            yield BidTask("compare", text, Text("You answered yes"), row=row)
+        elif best is not None and best.verdict != "yes" and best not in cited:
+            text = Text("Compare your yes to {name} with this statement: {text}", name=row.name, text=best.text)
+            yield BidTask("compare", text, Text("You answered yes"), row=row)
+        elif cited:
+            resting.append(row)
+    if resting:
+        text = Text("{rows:title}: check that the cited statement covers all that the row asks for.")
+        names = name_requirements([row.name for row in resting])
+        yield BidTask("compare", text.filled(rows=names), Text("You answered yes"), row=resting[0])
 
 
 def amount_tasks(answers: Sequence[Answer]) -> Iterator[BidTask]:

@@ -275,7 +275,7 @@ def test_one_key_answers_an_open_row_with_its_evidence_and_moves_on(person: Pers
     assert [cell_text(tool, row, "status") for row in range(5)] == ["Not met", "Proven", *["Still open"] * 3]
     assert person.session.project.tender == ()
     shown = cell_text(tool, 0, "offered")
-    QTest.keyClicks(person.focus(), "njnn")
+    QTest.keyClicks(person.focus(), "n1jnn")
     wait_until_idle(person)
     assert [cell_text(tool, row, "status") for row in range(5)] == ["No", "Proven", "Yes", "No", "No"]
     memory, _, firewall, _, appliance = tool.bundle.answers

@@ -185,7 +185,7 @@ class BidChecklist(ScrollPage):
         row = answer.requirement
         fix = self._advisor.fix_for(answer)
         title = tr("Requirement {name} is not met: {text}", name=row.name, text=truncate_line(row.full_text, 140))
-        reasons = list(map(describe_fact, short_facts(answer)))
+        reasons = [describe_fact(fact).removesuffix(".") for fact in short_facts(answer)]
         if answer.lacks_backup:
             reasons.append(localise(NO_BACKUP_SERVER))
         text = ". ".join((*reasons, fix.text))
