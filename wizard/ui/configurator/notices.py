@@ -5,7 +5,8 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Final
 
-from PySide6.QtWidgets import QFrame, QHBoxLayout, QVBoxLayout, QWidget
+from PySide6.QtCore import Qt
+from PySide6.QtWidgets import QBoxLayout, QFrame, QVBoxLayout, QWidget
 
 from wizard.flow.guided.steps import StepId
 from wizard.flow.results.outcome import offered_solution
@@ -21,6 +22,7 @@ from wizard.ui.widgets.priced_choices import apply_after_asking, format_differen
 from wizard.ui.widgets.source_label import format_source_name
 
 _MAX_REMEDIES: Final = 2
+_MIN_TEXT_WIDTH: Final = 200
 _MIN_HEIGHT: Final = 38
 """Height with a button, so that a row does not grow when its fix is priced."""
 
@@ -42,13 +44,13 @@ class NoticeRow(QFrame):
         self.availability_button = create_button(tr("Choose under Availability …"), "link")
         self.availability_button.clicked.connect(self._on_open_availability)
         self.availability_button.hide()
-        row = QHBoxLayout(self)
-        row.setContentsMargins(14, 3, 8, 3)
-        row.addWidget(self.text, 1)
+        self._row = QBoxLayout(QBoxLayout.Direction.LeftToRight, self)
+        self._row.setContentsMargins(14, 3, 8, 3)
+        self._row.addWidget(self.text, 1)
         for button in self.fix_buttons:
             button.clicked.connect(self._on_fix)
-            row.addWidget(button)
-        row.addWidget(self.availability_button)
+            self._row.addWidget(button, 0, Qt.AlignmentFlag.AlignRight)
+        self._row.addWidget(self.availability_button)
         # A page can appear before its first result.
         self.show_changes([])
         self.hide()
@@ -79,6 +81,10 @@ class NoticeRow(QFrame):
             button.setObjectName(f"fix-{change.key}")
             button.setAccessibleName(button.text())
             button.setToolTip(escape_tooltip(localise(change.details)))
+        # Beside long buttons, the text would have only a word or two in each line.
+        buttons_width = sum(button.sizeHint().width() for button in self.fix_buttons[: len(self._changes)])
+        is_tight = self.isVisible() and self.width() - buttons_width < _MIN_TEXT_WIDTH and bool(self._changes)
+        self._row.setDirection(QBoxLayout.Direction.TopToBottom if is_tight else QBoxLayout.Direction.LeftToRight)
 
     def _on_fix(self) -> None:
         pairs = zip(self.fix_buttons, self._changes, strict=False)

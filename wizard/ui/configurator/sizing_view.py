@@ -6,6 +6,7 @@ from collections.abc import Iterator, Sequence
 from functools import cached_property
 from typing import Final
 
+from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QScrollArea, QWidget
 
 from wizard.documents.formatting import Formatter
@@ -26,6 +27,7 @@ from wizard.ui.configurator.basis_card import BasisCard
 from wizard.ui.configurator.capacity_card import ROW_PADDING, CapacityCard, SizingCard, StepButton
 from wizard.ui.configurator.details import DetailView
 from wizard.ui.configurator.ports_card import PortsCard
+from wizard.ui.configurator.site_choice import SiteChoice
 from wizard.ui.runtime.scheduler import WorkSteps
 from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import current_language, localise, tr
@@ -59,11 +61,15 @@ class _StepExplainer(FigureExplainer):
 class SizingView(DetailView):
     """How the cluster that the hardware rows describe gets from installed to required, and on which basis."""
 
+    site_selected = Signal()
+
     def __init__(self, session: Session) -> None:
         super().__init__(session)
         self.setProperty("role", "")  # It holds cards, and is none itself.
         self.body.setContentsMargins(0, 0, 0, 0)
-        self.cluster_name = create_label("", "quiet", wrap=True)
+        self.site_choice = SiteChoice(session, "sized-site", tr("Cluster to show"))
+        self.site_choice.chosen.connect(self.site_selected)
+        self.body.addWidget(self.site_choice, 0, Qt.AlignmentFlag.AlignLeft)
         self.pools = [self._create_card()]
         self.cores = self._create_card()
         self.memory = self._create_card()
@@ -80,7 +86,7 @@ class SizingView(DetailView):
         self._columns = ResponsiveColumns(2, _MIN_SIDE_WIDTH, gaps=(_GAP, _GAP), weights=(2, 1), fill=True)
         for card in (self.pools[0], self._no_pool, self.ports, self._further_pools, self._compute, self.basis):
             self._columns.add(card, span=2 if card is self._further_pools else 1)
-        for widget in (self.cluster_name, self._columns, self.notes):
+        for widget in (self._columns, self.notes):
             self.add(widget)
             widget.hide()  # until it is filled
 
@@ -105,9 +111,7 @@ class SizingView(DetailView):
         if (design := assessment.chosen) is None:
             return
         _, cluster = shown_site(design, self.session.navigation.pin_scope)
-        if (site := self.session.navigation.pin_scope.cluster_of(design)) is not None:
-            self.cluster_name.setText(tr("Cluster: {name}. Choose another under Overview.", name=site.name))
-        self.cluster_name.setVisible(site is not None and len(design.clusters) > 1)
+        self.site_choice.show_design(design)
         columns = [column for table in sizing_tables(cluster, assessment) for column in table.columns]
         self._show_pools([column for column in columns if column.resource == "storage"])
         yield
