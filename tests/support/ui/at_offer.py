@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
+from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QPushButton
 
 from tests.support.paths import DEALS
 from tests.support.ui.person import Person
+from wizard.ui.branding.tool import BrandingTool
 from wizard.ui.offer.documents.tab import DocumentsTab
 from wizard.ui.pages.offer import OfferPage
 
@@ -37,3 +39,18 @@ def finalise(person: Person) -> None:
 def open_actions(person: Person) -> list[str]:
     """Return what is still to do before finalising."""
     return [str(point.action) for point in open_documents(person).points]
+
+
+def enter_company(person: Person, link: QPushButton, name: str) -> None:
+    """Open Branding with a link of Documents, type the company's name, and return."""
+    person.click(link)
+    tool = person.window.tools.current
+    assert isinstance(tool, BrandingTool)
+    person.settle(tool)
+    QTest.keyClicks(tool.appearance.company, name)
+    person.settle(tool)
+    person.click(tool.use_button)
+    person.settle(tool)
+    tool.close()
+    person.window.activateWindow()
+    person.wait()

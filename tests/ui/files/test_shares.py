@@ -156,7 +156,7 @@ def test_the_start_page_lists_the_other_projects_while_a_share_hangs(start, shar
         assert wait_while(lambda: states(window) != ["Reading …", "draft"])
         assert wait_while(lambda: window._preload_scheduler.busy or window.workbench._import_worker.busy)
         window.top_bar.fill_recent_menu()
-        assert Dialogs(window.session.services.preferences)._start_folder() == ""
+        assert Dialogs(window.session.services.preferences)._start_folder() == Dialogs()._start_folder()
         window.session.set_language("de")
         assert wait_while(lambda: window._rebuild_scheduler.busy)
         window.session.set_language("en")

@@ -12,6 +12,7 @@ from PySide6.QtWidgets import QApplication, QPushButton, QRadioButton
 
 from tests.support.days import DAY
 from tests.support.ui import fakes
+from tests.support.ui.at_offer import enter_company
 from tests.support.ui.person import Person
 from wizard.app import build_services
 from wizard.flow.guided.steps import StepId
@@ -47,7 +48,7 @@ def test_your_first_offer(newcomer: Person, tmp_path: Path) -> None:
     newcomer.wait()
     assert "We assume that no data may be lost" in newcomer.words()
     newcomer.open_document()
-    newcomer.fill("offer.vendor", "Example Systems")
+    enter_company(newcomer, newcomer.found(QPushButton, "seller-branding"), "Example Systems")
     newcomer.press("Ctrl+E")
     newcomer.wait()
     assert {path.suffix for path in tmp_path.iterdir() if path.is_file()} == {".pdf", ".xlsx"}

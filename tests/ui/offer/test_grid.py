@@ -8,7 +8,7 @@ from PySide6.QtWidgets import QApplication, QCheckBox, QPushButton, QWidget
 
 from tests.support.flow.secrets import extract_all_texts
 from tests.support.prices.partner_files import partner_project
-from tests.support.ui.at_offer import click_tab, open_documents
+from tests.support.ui.at_offer import click_tab, enter_company, open_documents
 from tests.support.ui.offer_page import add_item, edit_cell, items_tab, select_item, show_offer_page, total_text
 from tests.support.ui.offer_totals import open_totals
 from wizard.flow.offer.position_edits import change_position
@@ -205,11 +205,12 @@ def test_sending_needs_both_names_and_the_tax_for_a_customer_abroad(person):
     show_offer_page(person, with_answers(partner_project(), answers))
     send = open_documents(person).footer.main_button
     assert person.focus() is not send
-    for path in ("customer.name", "offer.vendor"):
-        assert not send.isEnabled()
-        person.fill(path, "Example Ltd")
-        person.wait()
-    assert send.isEnabled()
+    assert not send.isEnabled()
+    person.fill("customer.name", "Example Ltd")
+    person.wait()
+    assert not send.isEnabled()
+    enter_company(person, open_documents(person).footer.links[0], "Example IT")
+    assert open_documents(person).footer.main_button.isEnabled()
     assert "Which tax applies?" in person.words()
     person.click(person.found(QPushButton, "tax-0"))
     person.wait()

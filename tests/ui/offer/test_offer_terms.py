@@ -17,7 +17,14 @@ from PySide6.QtWidgets import QCheckBox, QComboBox, QLabel, QLineEdit, QPushButt
 from tests.support.days import DAY
 from tests.support.documents.certificates import PASSPHRASE, certificate  # noqa: F401 - a fixture
 from tests.support.ui import offer_page
-from tests.support.ui.at_offer import click_tab, current_offer_page, finalise, open_actions, open_documents
+from tests.support.ui.at_offer import (
+    click_tab,
+    current_offer_page,
+    enter_company,
+    finalise,
+    open_actions,
+    open_documents,
+)
 from tests.support.ui.offer_totals import (
     assert_totals_match_json,
     edit_cell,
@@ -73,6 +80,7 @@ def test_terms_change_the_page_totals_and_the_json_alike(person: Person) -> None
 
 
 def test_the_offer_contact_is_stored_and_undone(person: Person) -> None:
+    person.session.open(change_terms(person.session.project, contact={"name": "Earlier"}), None)
     open_documents(person)
     contact = {"name": "Erika <b>& Beispiel", "phone": "+43 1 234 56", "email": "erika@example.org"}
     for field, text in contact.items():
@@ -80,7 +88,7 @@ def test_the_offer_contact_is_stored_and_undone(person: Person) -> None:
     assert person.session.project.offer.contact.model_dump() == contact
     for _ in contact:
         person.press("Ctrl+Z")
-    assert person.session.project.offer.contact.said == ()
+    assert person.session.project.offer.contact.said == ("Earlier",)
 
 
 def test_a_foreign_currency_needs_code_rate_and_date(person: Person) -> None:
@@ -361,10 +369,7 @@ def test_the_footer_leads_to_a_missing_company_name(person: Person) -> None:
     footer = open_documents(person).footer
     assert open_actions(person) == ["Enter your company"]
     assert not footer.main_button.isEnabled()
-    person.click(footer.links[0])
-    person.write("Example")
-    person.wait()
-    person.write(" Ltd")
-    assert person.session.project.offer.vendor == "Example Ltd", "nothing folds during typing"
+    enter_company(person, footer.links[0], "Example Ltd")
+    assert person.session.make_offer().vendor == "Example Ltd"
     assert open_actions(person) == []
-    assert footer.main_button.isEnabled()
+    assert open_documents(person).footer.main_button.isEnabled()

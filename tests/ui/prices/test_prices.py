@@ -371,7 +371,7 @@ def test_a_part_is_found_edited_undone_and_saved(open_window: OpenWindow) -> Non
     price = read_catalogue(CatalogueService().default_path).parts[PART_ID].price
     assert (price.net, price.purchase_net, price.valid_until) == (Decimal(950), Decimal(800), date(2027, 3, 31))
     assert not tool.editor.dirty
-    assert "Now in use. The project is being recalculated." in person.words(tool)
+    assert "These prices and parts are now in use." in person.words(tool)
     person.press("Esc")
     assert person.window.tools.current is None
     assert person.answers.asked == 0

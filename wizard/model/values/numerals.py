@@ -13,6 +13,8 @@ from fractions import Fraction
 from wizard.model.values.data_rates import MBPS_PER_UNIT, split_rate_unit
 
 _MAX_LENGTH = 100
+_SPACE_IN_FIGURE = re.compile(r"(?<=\d) (?=[×%]|Gbit|[GT]i?B|m\b)|(?<=×) |(?<=, \d) ")
+"""The spaces in “4 × 8 TB” and “3 m”, and the one after a small count in a list, as in “Basic, 1 year”."""
 _SPACES = "\t\u00a0\u2007\u2008\u2009\u200a\u202f"
 _ASCII_EQUIVALENTS = {
     ord(char): replacement
@@ -121,3 +123,12 @@ def parse_quantities(text: str, unit: str) -> tuple[Fraction, ...]:
         if normalised.endswith(suffix) and (numbers := parse_numbers(normalised.removesuffix(suffix))):
             return tuple(number * factor for number in numbers)
     return parse_numbers(normalised)
+
+
+def keep_figures_together(text: str) -> str:
+    """Return the text with no-break spaces, so that a line does not end between a number and its unit.
+
+    >>> keep_figures_together("Cable 3 m, 4 × 8 TB, 1 year").replace("\\u00a0", "_")
+    'Cable 3_m, 4_×_8_TB, 1_year'
+    """
+    return _SPACE_IN_FIGURE.sub("\u00a0", text)

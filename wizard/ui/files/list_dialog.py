@@ -68,7 +68,7 @@ class ImportReviewDialog(QDialog):
         column = QVBoxLayout(self)
         column.setContentsMargins(28, 24, 28, 24)
         column.setSpacing(14)
-        title = tr("Has your list been read correctly?") if self.shows_columns else tr("Add or replace?")
+        title = self._title()
         self.setWindowTitle(title)
         column.addWidget(create_label(title, "title", wrap=True))
         column.addWidget(create_label(machines.name[:200] or tr("From the clipboard"), "lead", wrap=True))
@@ -83,6 +83,13 @@ class ImportReviewDialog(QDialog):
         self._first_open_answer: QPushButton | None = None
         self.show_machines(machines)
         self.resize(self.sizeHint().expandedTo(QSize(_MIN_WIDTH, 0)).boundedTo(parent.size()))
+
+    def _title(self) -> str:
+        if self.shows_columns:
+            return tr("Has your list been read correctly?")
+        if self._imported is not None:
+            return tr("Update, add or replace?")
+        return tr("Add or replace?")
 
     def _build_footer(self) -> QHBoxLayout:
         row = QHBoxLayout()

@@ -58,7 +58,9 @@ class Row(QFrame):
         self._grid.setVerticalSpacing(0)
         self._grid.setColumnStretch(1, 1)
         self._grid.addWidget(label, 0, 0)
-        self._grid.addWidget(control, 0, 1, 1, 2 if fields is None else 1)
+        # A row without Details leaves the link's column empty, so that all controls have the same width.
+        self._grid.setColumnMinimumWidth(2, _LINK_WIDTH)
+        self._grid.addWidget(control, 0, 1)
         self.add_below(self.sentence)
         self.details = None if fields is None else self._add_details(name, title, fields)
 

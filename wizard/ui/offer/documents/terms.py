@@ -57,7 +57,22 @@ class TermsRow(UsualDetailsRow):
         }
         others = [*self._optional.values(), valid_days, *(create_field(session, path) for path in paths)]
         self._by_path = {field.path: field for field in (*usual, *others)}
-        self.add_fields(usual, *others, columns=1)
+        self.add_fields(usual, *others)
+        self._asked: set[str] = set()
+        session.replaced.connect(self._forget_questions)
+
+    def _forget_questions(self) -> None:
+        self._asked = set()
+
+    def _ask_for(self, state: RowState, missing: set[str]) -> None:
+        """Open the row when the offer starts to lack a term, and never by typing."""
+        is_draft = state.is_offer and (state.offer is None or state.offer.draft)
+        if not is_draft and self._asked:
+            self._forget_questions()
+            self.close_folds()
+        if is_draft and missing - self._asked:
+            self._asked |= missing
+            self.open_unasked(self.fold)
 
     def show_state(self, state: RowState) -> None:
         super().show_state(state)
@@ -76,9 +91,9 @@ class TermsRow(UsualDetailsRow):
         for path, is_shown in shown.items():
             field = self._by_path[path]
             field.setVisible(is_shown or field.hasFocus() or path in self.session.drafts)
-        self.fields.close_gaps()
         self._show_optional_terms()
-        self.show_details(state, self._missing(state) | {point.action.template for point in self.points})
+        self.show_details(state)
+        self._ask_for(state, self._missing(state) | {point.action.template for point in self.points})
         parts = [details.delivery, details.payment]
         if state.internal is not None:
             parts.append(_describe_validity(state.internal))
@@ -106,6 +121,7 @@ class TermsRow(UsualDetailsRow):
         return not self._missing(state)
 
     def go_to_point(self) -> None:
+        self.fold.button.setChecked(True)
         super().go_to_point()
         for path in ("offer.binding_until", "offer.validity_reason"):
             if self._by_path[path].isVisible():

@@ -18,7 +18,7 @@ from wizard.model.inputs.project import Project
 from wizard.model.inputs.seller_text import SellerText
 from wizard.model.labels.field_table import FIELDS
 from wizard.model.sales.offer import Offer
-from wizard.ui.offer.documents.row import RowState, SubjectRow
+from wizard.ui.offer.documents.row import RowFields, RowState, SubjectRow
 from wizard.ui.offer.seller_text import SellerTextEditor
 from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import localise, tr
@@ -46,8 +46,8 @@ class TextsRow(SubjectRow):
             placeholder=tr("For example: As you requested, we have added the warehouse system."),
             accessor=ValueAccessor(self._reason_of, self._with_reason),
         )
-        self.fold = self.add_fold("change-texts", self.introduction, self.reason)
-        self.fold.body.setSpacing(8)
+        self._fields = RowFields(session, self.introduction, self.reason)
+        self.fold = self.add_fold("change-texts", self._fields)
         self.fold.toggled.connect(self._show_summary)
 
     def _written_now(self, text: str) -> SellerText:
@@ -76,9 +76,10 @@ class TextsRow(SubjectRow):
         self.introduction.show_text(standard, localise(outdated))
         self.reason.setVisible(offer.draft and bool(offer.project.revisions))
         self.reason.refresh()
+        self._fields.close_gaps()
         set_style_property(self.summary, "level", "" if outdated is None else "warning")
         if outdated is not None and not self._was_outdated:
-            self.fold.button.setChecked(True)
+            self.open_unasked(self.fold)
         self._was_outdated = outdated is not None
         self._show_summary()
 

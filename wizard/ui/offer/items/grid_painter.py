@@ -11,6 +11,7 @@ from PySide6.QtGui import QFont, QPainter, QStaticText
 
 from wizard.flow.offer.grid import GridRow
 from wizard.flow.offer.grid_headings import HeadingRow
+from wizard.model.values.numerals import keep_figures_together
 from wizard.ui import theme
 from wizard.ui.models.columns import EditableColumn
 from wizard.ui.models.grid import AnyModelIndex
@@ -142,7 +143,7 @@ def _html_span(text: str, colour_role: str, weight: QFont.Weight) -> str:
     style = f"color: {theme.colour(colour_role).name()}; font-weight: {weight.value}"
     if len(text) > _MAX_TEXT_LENGTH:
         text = f"{text[:_MAX_TEXT_LENGTH]}…"
-    return f'<span style="{style}">{escape(text)}</span>'
+    return f'<span style="{style}">{escape(keep_figures_together(text))}</span>'
 
 
 @lru_cache(maxsize=1_000)

@@ -124,6 +124,23 @@ class FormField(QWidget):
         self._hint = ""
         return self
 
+    def with_label_beside(self, width: int) -> Self:
+        """Put the label to the left of the control, in a column of ``width`` pixels."""
+        heading = QWidget()
+        heading.setFixedWidth(width)
+        row = QHBoxLayout(heading)
+        row.setContentsMargins(0, 7, 0, 0)
+        row.setSpacing(4)
+        label, *buttons = self._heading
+        assert isinstance(label, QLabel)
+        label.setWordWrap(True)
+        row.addWidget(label, 1)
+        for button in buttons:
+            row.addWidget(button)
+        self._control_row.insertWidget(0, heading, 0, Qt.AlignmentFlag.AlignTop)
+        self._message.setIndent(width + self._control_row.spacing())
+        return self
+
     def with_caption(self) -> Self:
         """Show the label as a small caption, for a dense group of fields."""
         self._heading[0].setProperty("role", "caption")
