@@ -1,5 +1,7 @@
 """File dialogs start where they were last used, also after a restart."""
 
+from pathlib import Path
+
 from PySide6.QtWidgets import QFileDialog
 
 from wizard.app import build_services
@@ -27,7 +29,13 @@ def test_each_kind_of_file_keeps_its_folder_while_that_exists(tmp_path, monkeypa
     dialogs.ask_price_list(None)
     projects.rmdir()
     dialogs.ask_project_to_open(None)
-    assert starts == ["a.rackwright", str(projects), str(projects / "b.rackwright"), str(prices), str(prices)]
+    assert starts == [
+        str(Path(Dialogs()._start_folder(), "a.rackwright")),
+        str(projects),
+        str(projects / "b.rackwright"),
+        str(prices),
+        str(prices),
+    ]
 
 
 def test_import_folder_and_item_columns_reach_the_settings_file():

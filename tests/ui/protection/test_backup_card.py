@@ -148,3 +148,9 @@ def test_the_german_segments_fit_small_windows(open_window):
         buttons = [button for segments in card.segments.values() for button in segments.buttons.values()]
         assert all(button.size() == button.size().expandedTo(button.sizeHint()) for button in buttons)
     assert not any("\n" in button.text() for button in buttons)
+
+
+def test_the_controls_of_all_rows_have_one_width(open_window):
+    person, card = open_card(open_window, deal_with_partial_standby().project)
+    person.wait()
+    assert len({control.width() for control in (card.targets, *card.segments.values())}) == 1
