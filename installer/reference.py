@@ -34,6 +34,21 @@ DOCS = ROOT / "docs"
 Schema = Mapping[str, Any]
 
 _SECTION = re.compile(r"<!-- generated: (\S+) -->\n.*?<!-- end -->", re.DOTALL)
+_PROGRAM_RECORDS = (
+    "Concessions",
+    "Configuration",
+    "CopiedFigure",
+    "CustomerAnswers",
+    "DesignOption",
+    "KeptFor",
+    "RemedyPriceBasis",
+    "Revision",
+    "ScheduleChoices",
+    "ServiceProposal",
+    "StoredInventory",
+    "UnnamedDesign",
+)
+"""Only the program writes these records of a project, so the page leaves them to the schema."""
 _MIN_SHARED_FIELDS = 5
 """An object refers to another one's table instead of repeating at least this many fields."""
 _SUBJECTS = {
@@ -147,8 +162,11 @@ def _argument_help(action: argparse.Action, parser: argparse.ArgumentParser) -> 
 
 def _project_tables(definitions: Mapping[str, Schema], catalogue: Mapping[str, Schema]) -> str:
     """Return the tables of a project. The parts of a configuration link to the catalogue's page."""
-    own = {name: definition for name, definition in definitions.items() if name not in catalogue}
+    left_out = {*catalogue, *_PROGRAM_RECORDS}
+    own = {name: definition for name, definition in definitions.items() if name not in left_out}
     tables = _object_tables(own, "Project")
+    for name in _PROGRAM_RECORDS:
+        tables = tables.replace(_link(name), f"`{name}` (see the schema)")
     for name in catalogue:
         tables = tables.replace(_link(name), _link(name).replace("(#", "(catalogue.md#"))
     return tables
@@ -168,7 +186,8 @@ def _object_tables(definitions: Mapping[str, Schema], *roots: str) -> str:
 
     for root in roots:
         visit(root)
-    return "\n\n".join(_object_table(name, definitions, is_root=name in roots) for name in names).replace("``", "`")
+    listed = {name: definition for name, definition in definitions.items() if name in names}
+    return "\n\n".join(_object_table(name, listed, is_root=name in roots) for name in names).replace("``", "`")
 
 
 def _object_table(name: str, definitions: Mapping[str, Schema], *, is_root: bool) -> str:
