@@ -30,7 +30,7 @@ CHAPTERS: dict[Edition, str] = {
     "offer": f"{SALE_CHAPTERS} costing data",
     "annex": "front bill glance drill backup cabling assumptions",
     "complete": f"{SALE_CHAPTERS} running costing {TECHNICAL_CHAPTERS} data {ANNEX_CHAPTERS} prices search",
-    "bill": "front glance bill",
+    "bill": "front bill glance",
     "self-assessment": "front glance",
 }
 BRAND = Brand(texts={("en", kind): BrandFile(kind, f"Own {kind}".encode()) for kind in BRAND_TEXT_KINDS})

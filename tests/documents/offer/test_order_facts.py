@@ -69,30 +69,30 @@ def test_a_third_card_in_two_pcie_slots_says_ocp_in_every_file_of_an_earlier_dra
 
 
 @pytest.mark.parametrize("guests", [8, 30, 150])
-def test_sizing_is_page_two_and_no_page_has_a_single_item(guests):
+def test_the_parts_begin_on_page_two_and_the_sizing_has_one_page(guests):
     pages = pages_of(deal_of(guests, backup__offsite="one-way"))
-    for words in ("Sizing", "From raw to usable storage", "Network ports of each node", "remote management"):
-        assert words in pages[1]
-    assert "Parts and services" in pages[2]
+    assert "Parts and services" in pages[1]
+    (sizing,) = (page for page in pages if "From raw to usable storage" in page)
+    assert all(words in sizing for words in ("Sizing", "Network ports of each node", "remote management"))
     assert "What you provide" in pages[-1]
     assert "3 × 1 Gbit/s RJ45 (including 1" in pages[-1]
     assert 1 not in [len(re.findall(r"\b\d\d\.\d{4}\b", page)) for page in pages]
 
 
-def test_a_crowded_first_page_keeps_the_key_facts_and_moves_the_picture():
+def test_a_crowded_first_page_keeps_the_key_facts_and_the_picture():
     deal = deal_of(150, "licences", backup__offsite="one-way", backup__tape=True, workload__growth_percent_per_year=5)
     deal.answer({"customer.name": "Imaginary Instruments Ltd"}).propose_services()
     deal.terms(vendor="Fictional Systems Ltd", address="2 Sample Road\nSampletown", tax_number="DE000000000")
     deal.answer({"offer.contact.name": "Alex Sample"})
-    first, second, *_ = pages_of(deal)
-    assert all(words in first for words in ("150 VMs", "TiB usable", "TiB raw", "If a node fails", "Total, gross"))
-    assert all(words in second for words in ("Switch 1", "Node 1", "Ceph keeps 3 copies"))
+    first, *_ = pages_of(deal)
+    for words in ("150 VMs", "TiB usable", "TiB raw", "If a node fails", "Total, gross", "Switch 1", "Node 1"):
+        assert words in first
 
 
 @pytest.mark.parametrize("guests", [3, 12, 40, 150])
 def test_the_stated_spare_growth_is_the_most_without_a_blocker(guests):
     deal = deal_of(guests, workload__growth_percent_per_year=0)
-    percent = int(re.search(r"headroom for (\d+) % more", pages_of(deal)[1])[1])
+    percent = int(re.search(r"headroom for (\d+) % more", " ".join(pages_of(deal)))[1])
     deal.answer({"configuration": deal.hardware, "workload.years": 1})
     assert not deal.answer({"workload.growth_percent_per_year": percent}).design.blockers
     assert deal.answer({"workload.growth_percent_per_year": percent + 2}).design.blockers
