@@ -39,6 +39,7 @@ from wizard.ui.widgets.results.figure_button import FigureButton
 
 _GAP: Final = 10
 _MIN_SIDE_WIDTH: Final = 330
+_MIN_SITE_WIDTH: Final = 260
 
 
 class _StepExplainer(FigureExplainer):
@@ -68,6 +69,7 @@ class SizingView(DetailView):
         self.setProperty("role", "")  # It holds cards, and is none itself.
         self.body.setContentsMargins(0, 0, 0, 0)
         self.site_choice = SiteChoice(session, "sized-site", tr("Cluster to show"))
+        self.site_choice.setMinimumWidth(_MIN_SITE_WIDTH)
         self.site_choice.chosen.connect(self.site_selected)
         self.body.addWidget(self.site_choice, 0, Qt.AlignmentFlag.AlignLeft)
         self.pools = [self._create_card()]
