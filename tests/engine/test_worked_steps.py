@@ -142,7 +142,7 @@ FLEET_TOTALS = {
     "storage.needed_bytes": 1500 * GIB,
     "storage.raw_bytes": (12 + 12 + 2) * SSD,
     "storage.nominal_bytes": (4 + 4 + 1) * SSD,
-    "recovery.rpo_minutes": 1440,
+    "recovery.rpo_minutes": (24 + 8) * 60,  # a day between two backups, and their window on the link
     "recovery.rto_minutes": None,  # the speed of the link to Linz is unknown
     "power.rack_units": 7 + 2 * 2 + 1,
     "ports_per_node": 5,

@@ -176,9 +176,9 @@ def test_the_facts_of_a_deal_with_its_proposed_services(project, expected):
     assert table_row(facts_of(with_services(project))) == expected
 
 
-def test_a_branch_loses_a_day_if_its_backups_are_at_the_office_and_more_if_they_go_to_a_provider():
+def test_a_branch_loses_a_day_and_the_transfer_of_its_backup():
     _, shop = facts_of(tiny_project("branches")).sites
-    assert shop.site_loss.lost_minutes == DAY_MINUTES
+    assert shop.site_loss.lost_minutes == DAY_MINUTES + 8 * 60
     # The upload comes on top of the day between two backups.
     facts = facts_of(tiny_project("branches", backup={"target": "hosted"}))
     assert facts.backup.lost_minutes > DAY_MINUTES

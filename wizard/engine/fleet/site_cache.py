@@ -41,6 +41,8 @@ def site_key(answers: Answers, plan: BackupPlan | None) -> Hashable:
     stated = answers.backup
     is_remote = plan is not None and (plan.remote or plan.is_on_other_switches)
     relevant = Backup(product=stated.product, qdevice=stated.qdevice, own_network=stated.own_network and not is_remote)
+    if is_remote:  # The time that a backup may take over the link adds to the data loss.
+        relevant = relevant.model_copy(update={"offsite_window_hours": stated.offsite_window_hours})
     for_cluster = replace(
         answers,
         backup=relevant,
