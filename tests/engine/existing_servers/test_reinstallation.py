@@ -45,23 +45,28 @@ def test_only_servers_without_proxmox_are_reinstalled_and_subscribed(existing, r
 # 40 VMs have 40 cores, 320 GiB of memory plus 250 MiB each, and 4,000 GiB of disks.
 CASES = [
     (
-        "advice: While one server is reinstalled, the others have 62 cores and * need 40 cores and 329.76 GiB today.",
+        "advice: Your servers * the others have 62 cores and * need 40 cores and 329.76 GiB today.",
         HOSTS,
         vm_group(),
         with_storage(),
     ),
-    ("advice: While one * need 62 cores and 263.13 GiB today.", HOSTS, vm_group(62, memory=4), with_storage() | NO_HA),
+    (
+        "advice: Your servers * While one * need 62 cores and 263.13 GiB today.",
+        HOSTS,
+        vm_group(62, memory=4),
+        with_storage() | NO_HA,
+    ),
     (
         "warning: While one * They are short of 1 core: stop VMs or lend a server.",
         HOSTS,
         vm_group(63, memory=4),
         with_storage() | NO_HA,
     ),
-    ("advice: While one * need 40 cores and 329.76 GiB today.", HOSTS, vm_group(), with_storage() | {"growth": 10}),
+    ("advice: Your servers * need 40 cores and 329.76 GiB today.", HOSTS, vm_group(), with_storage() | {"growth": 10}),
     ("warning: The only server is reinstalled*", [{**HOSTS[0], "count": 1}], vm_group(10), with_storage() | NO_HA),
     ("warning: The existing datastores must be erased * up to 3.9 TiB*", [existing_server()], vm_group(), {}),
     (
-        "advice: Proxmox VE cannot use * With 3.9 TiB free, * at least 1 round.*",
+        "advice: Proxmox VE cannot use * We assume that 3.9* TiB of the storage system is unassigned*",
         HOSTS,
         vm_group(),
         with_storage("8000 GiB"),

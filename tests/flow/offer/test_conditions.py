@@ -3,10 +3,11 @@
 import pytest
 
 from tests.support.deals import deal_of
-from tests.support.documents.condition_laws import table_of
+from tests.support.documents.condition_laws import table_of, the_migration_s_needs_are_told
 from tests.support.documents.example_documents import document_texts
 from tests.support.features import HOST
 from wizard.documents.offer.document import offer_document
+from wizard.model.sales.offer_facts import offer_facts
 from wizard.model.values.text import ENGLISH
 
 pytestmark = pytest.mark.slow
@@ -53,3 +54,37 @@ def test_a_revision_on_the_sent_backup_still_names_its_missing_copy():
 def test_the_bill_states_the_terms_that_raise_the_price():
     offer = deal_of(8).terms(freight="extra").offer
     assert "Freight is extra." in " ".join(document_texts(offer_document(offer, ENGLISH, edition="bill")))
+
+
+def test_a_branch_loses_the_time_that_its_backup_takes_over_the_link():
+    def losses(deal):
+        branches = [site for site in offer_facts(deal.offer).sites if site.is_branch]
+        return {(site.server_failure.lost_minutes / 60, site.site_loss.lost_minutes / 60) for site in branches}
+
+    deal = deal_of(30, "branches")
+    assert losses(deal) == {(24 + 8, 24 + 8)}
+    assert losses(deal.answer({"backup.offsite_window_hours": 2})) == {(24 + 2, 24 + 2)}
+    assert "backup/links" in keys_of(deal) - keys_of(deal_of(30))
+
+
+def test_a_copy_in_the_other_room_is_not_taken_for_an_off_site_copy():
+    assert "backup/rooms" in keys_of(deal_of(30, "rooms", "off-site"))
+    assert "backup/rooms" not in keys_of(deal_of(30, "off-site"))
+
+
+def test_the_warranty_leaves_out_kept_servers():
+    kept = deal_of(60, "vmware")
+    assert "servers/warranty" not in keys_of(kept)
+    assert "servers/warranty" in keys_of(kept.terms(warranty="3 years"))
+    assert "servers/warranty" not in keys_of(deal_of(60).terms(warranty="3 years"))
+
+
+@pytest.mark.parametrize("storage", [[], [{"kind": "iscsi", "usable": "100 TiB"}]])
+def test_shared_storage_has_ports_or_is_said_to_have_none(storage):
+    hosts = [{"name": "Old host", "count": 3, "sockets": 2, "cores": 48, "memory": "512 GiB"}]
+    existing = {"servers": hosts, "storage": storage, "hypervisor": "vmware", "keep_nodes": True}
+    deal = deal_of(60, **{f"existing__{name}": value for name, value in existing.items()})
+    has_ports = any(network.name == "storage" for network in deal.design.networks)
+    assert (has_ports, "servers/storage-ports" in keys_of(deal)) == (bool(storage), not storage)
+    assert list(the_migration_s_needs_are_told(deal, deal.offer, ENGLISH, {})) == []
+    assert "reinstalled one at a time" in " ".join(table_of(deal.offer, ENGLISH))

@@ -47,6 +47,15 @@ def check_space_to_migrate(system: ExternalStorage, context: Context, used: int 
         yield context.finding(Level.WARNING, f"{MIGRATION_RULE}/free-space", text.filled(free=free, size=largest))
     elif data and system.kind not in _FILE_STORAGE:
         rounds = ceil_exact(Fraction(data, free))
+        if rounds == 1:
+            text = Text(
+                "Proxmox VE cannot use existing volumes such as VMFS. We assume that {size:size} of the storage system "
+                "is unassigned; free space inside a datastore does not count. With less, the migration needs several "
+                "rounds or interim storage.",
+                size=data,
+            )
+            yield context.advice("limit", f"{MIGRATION_RULE}/rounds", text)
+            return
         text = Text(
             "Proxmox VE cannot use existing volumes such as VMFS. With {free:size} free, {size:size} of VM disks move "
             "to new volumes in at least {n:round|rounds}. Free space inside a datastore does not count: check the "
@@ -55,4 +64,4 @@ def check_space_to_migrate(system: ExternalStorage, context: Context, used: int 
             size=data,
             n=rounds,
         )
-        yield context.finding(Level.WARNING if rounds > 1 else Level.ADVICE, f"{MIGRATION_RULE}/rounds", text)
+        yield context.finding(Level.WARNING, f"{MIGRATION_RULE}/rounds", text)
