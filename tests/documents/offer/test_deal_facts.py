@@ -59,7 +59,7 @@ def test_a_branch_is_not_promised_the_failover_of_the_main_site(test_vm):
     assert "A whole site fails" not in failures
     assert ("takes over 12 of 19 VMs" in failures["The main site fails"]) == test_vm
     assert (
-        failures["A branch is lost"] == "You restore its backup to a new server. Up to 24 hours of changes may be lost."
+        failures["A branch is lost"] == "You restore its backup to a new server. Up to 32 hours of changes may be lost."
     )
 
 

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from fractions import Fraction
 from typing import Any
 
-from wizard.engine.availability.site_recovery import sync_window_hours, with_automatic_failover
+from wizard.engine.availability.site_recovery import sync_schedule_inputs, with_automatic_failover
 from wizard.engine.calculation.ledger import Ledger
 from wizard.engine.cluster.shape import Shape, StorageKind
 from wizard.engine.requirements.context import Context
@@ -21,7 +21,7 @@ from wizard.model.results.backup_coverage import full_restore_title
 from wizard.model.results.design import Recovery, RecoveryPart
 from wizard.model.results.findings import Reason
 from wizard.model.values.text import Text
-from wizard.model.values.units import BITS_PER_BYTE, GB, MB, MINUTES_PER_HOUR, SECONDS_PER_MINUTE
+from wizard.model.values.units import BITS_PER_BYTE, GB, MB, SECONDS_PER_MINUTE
 
 RESTORE_FORMULA = "ceil(repair + data / min(gbps * giga / bits * link_share, rate, drives * chunks) / minute)"
 RESTORE_WITH_TARGET_FORMULA = (
@@ -290,10 +290,10 @@ def _record_backup_age(interval: int | None, ledger: Ledger) -> Fraction:
 def _record_remote_backup_age(interval: int | None, context: Context, ledger: Ledger) -> Fraction:
     """Record the age of the newest complete backup at another site, which may take the link's whole window."""
     minutes = interval or context.rules("recovery.backup_interval_minutes")
-    transfer = min(minutes, sync_window_hours(context) * MINUTES_PER_HOUR)
     title = Text("Data loss: interval plus transfer time")
-    inputs = {"interval": (minutes, "minutes"), "transfer": (transfer, "minutes")}
-    return ledger.record_fraction("recovery.rpo_minutes", title, "interval + transfer", "minutes", inputs)
+    inputs = {name: value for name, value in sync_schedule_inputs(minutes, context).items() if name != "day"}
+    formula = "interval + min(interval, window * hour)"
+    return ledger.record_fraction("recovery.rpo_minutes", title, formula, "minutes", inputs)
 
 
 def _restore_parts(loss: Fraction, minutes: int, context: Context) -> tuple[RecoveryPart, ...]:
