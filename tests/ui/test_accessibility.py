@@ -176,7 +176,7 @@ def test_configurator_tab_order_runs_from_the_heading_to_picture_hardware_and_lo
     assert [number for number, _ in groupby(owners)] == list(range(len(blocks)))
     names = [widget.accessibleName() for widget in visited]
     start = names.index("Nodes per site")
-    assert names[start + 1 : start + 3] == ["Processor", "Memory per node"]
+    assert names[start + 1 : start + 4] == ["Server", "Processor", "Memory per node"]
 
 
 def test_releasing_a_pin_leaves_the_focus_in_its_row(open_window: OpenWindow) -> None:
