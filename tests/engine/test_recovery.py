@@ -208,12 +208,12 @@ OUTCOMES = [
     (
         "branch",
         BRANCH,
-        1440,
+        (24 + 8) * 60,  # a day between two backups, and their window on the link
         None,
         "The server is repaired, then restored over the inter-site link, whose speed is unknown.",
     ),
     # 300 GiB compressed 1.7 : 1 over 80 % of 100 Mbit/s: 315.8 min after the repair
-    ("branch", {**BRANCH, **BRANCH_LINK}, 1440, 1756, "The server is repaired, then the VMs are restored from backup."),
+    ("branch", {**BRANCH, **BRANCH_LINK}, 1920, 1756, "The server is repaired, then the VMs are restored from backup."),
 ]
 
 

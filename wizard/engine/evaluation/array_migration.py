@@ -54,7 +54,7 @@ def check_space_to_migrate(system: ExternalStorage, context: Context, used: int 
                 "rounds or interim storage.",
                 size=data,
             )
-            yield context.advice("limit", f"{MIGRATION_RULE}/rounds", text)
+            yield context.advice("limit", f"{MIGRATION_RULE}/one-round", text)
             return
         text = Text(
             "Proxmox VE cannot use existing volumes such as VMFS. With {free:size} free, {size:size} of VM disks move "
