@@ -48,6 +48,11 @@ def enter_company(person: Person, link: QPushButton, name: str) -> None:
     assert isinstance(tool, BrandingTool)
     person.settle(tool)
     QTest.keyClicks(tool.appearance.company, name)
+    use_branding(person, tool)
+
+
+def use_branding(person: Person, tool: BrandingTool) -> None:
+    """Apply what was typed under Branding, and return to the main window."""
     person.settle(tool)
     person.click(tool.use_button)
     person.settle(tool)

@@ -4,7 +4,7 @@ import pytest
 from PySide6.QtWidgets import QPushButton
 
 from tests.support.deals import deal_of
-from tests.support.ui.at_offer import open_actions, open_documents
+from tests.support.ui.at_offer import open_actions, open_documents, use_branding
 from tests.support.ui.person import Person
 from tests.support.ui.waiting import has_background_work, wait_while
 from wizard.flow.export.revisions import freeze_revision
@@ -99,12 +99,7 @@ def test_vendor_details_are_defaults_that_an_offer_can_override(person: Person) 
     ):
         control.setFocus()
         person.write(text)
-    person.settle(tool)
-    person.click(tool.use_button)
-    person.settle(tool)
-    tool.close()
-    person.window.activateWindow()
-    person.wait()
+    use_branding(person, tool)
     open_documents(person)
     assert person.line("offer.payment").placeholderText() == "14 days"
     person.fill("offer.delivery", "June")
