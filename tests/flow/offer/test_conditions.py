@@ -3,7 +3,7 @@
 import pytest
 
 from tests.support.deals import deal_of
-from tests.support.documents.condition_laws import table_of, the_migration_s_needs_are_told
+from tests.support.documents.condition_laws import migration_needs_are_told, table_of
 from tests.support.documents.example_documents import document_texts
 from tests.support.features import HOST
 from wizard.documents.offer.document import offer_document
@@ -86,5 +86,5 @@ def test_shared_storage_has_ports_or_is_said_to_have_none(storage):
     deal = deal_of(60, **{f"existing__{name}": value for name, value in existing.items()})
     has_ports = any(network.name == "storage" for network in deal.design.networks)
     assert (has_ports, "servers/storage-ports" in keys_of(deal)) == (bool(storage), not storage)
-    assert list(the_migration_s_needs_are_told(deal, deal.offer, ENGLISH, {})) == []
+    assert list(migration_needs_are_told(deal, deal.offer, ENGLISH, {})) == []
     assert "reinstalled one at a time" in " ".join(table_of(deal.offer, ENGLISH))

@@ -84,7 +84,7 @@ def a_revision_lists_each_changed_condition(deal, offer, language, files):
             yield statement
 
 
-def the_migration_s_needs_are_told(deal, offer, language, files):
+def migration_needs_are_told(deal, offer, language, files):
     table = " ".join(table_of(offer, language))
     for finding in deal.offer.findings:
         for cause in finding.causes:
@@ -94,7 +94,7 @@ def the_migration_s_needs_are_told(deal, offer, language, files):
 
 
 LAWS = (
-    the_migration_s_needs_are_told,
+    migration_needs_are_told,
     every_trade_off_is_told,
     the_licences_at_risk_are_told,
     every_file_has_the_same_conditions,
