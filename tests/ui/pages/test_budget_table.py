@@ -61,6 +61,12 @@ def test_the_table_waits_while_the_pointer_is_on_a_button(person, view):
     assert view.table is not table
 
 
+def test_the_shared_rows_appear_together_with_their_table(person, view):
+    view.pricer.prices = replace(view.pricer.prices)
+    view.refresh()
+    assert "The same in all options" in person.words(view)
+
+
 def test_the_focus_returns_after_a_rebuild_and_a_click_gives_the_shown_total(person, view):
     name = view.table.buttons[-1].objectName()
     view.table.buttons[-1].setFocus()
