@@ -232,7 +232,8 @@ def test_ctrl_c_after_the_shutdown_starts_the_vm_again_and_spares_the_next(sites
     if action == "move-back":
         sites.stop(101)
         sites.fail_over()
-    sites.hook(f'[[ $call != *"zfs rec"* || -e $ROOT/{site}/running-100 ]] || {{ touch "$ROOT/waits"; sleep 60; }}')
+    # The waiting command creates the mark itself: Bash ignores a Ctrl+C that arrives as an earlier command ends.
+    sites.hook(f'[[ $call != *"zfs rec"* || -e $ROOT/{site}/running-100 ]] || sleep 60 >"$ROOT/waits"')
     with sites.start(action) as process:
         wait_for((sites.root / "waits").exists)
         os.killpg(process.pid, signal.SIGINT)
