@@ -27,8 +27,14 @@ pytestmark = pytest.mark.slow
 DAY = date(2026, 12, 20)
 FIRST = RELEASES / "76cffc3"
 RECORDED = [f"{folder.name}/{name}" for folder in sorted(RELEASES.iterdir()) for name in recorded_figures(folder)]
-CORRECTED_TIMES = {"029217c1/sent-rooms.rackwright": {"backup.backup_window_minutes": 15}}
-"""Times that a revision does not store, and that were too short because parity disks counted as speed."""
+CORRECTED_TIMES = {
+    # Parity disks counted as speed.
+    "029217c1/sent-rooms.rackwright": {"backup.backup_window_minutes": 15},
+    # A branch's backup is complete only after its transfer: 24 hours plus the link's window of 8.
+    "76cffc3/sent-equal-shops.rackwright": {"recovery.rpo_minutes": (24 + 8) * 60},
+    "76cffc3/sent-unequal-shops.rackwright": {"recovery.rpo_minutes": (24 + 8) * 60},
+}
+"""Times that a revision does not store, and that were too short."""
 FLEETS = {"sent-equal-shops": False, "sent-fleet-with-array": False, "sent-unequal-shops": True}
 """Whether each fleet of 0.1.0 also has room for the memory overhead and the Ceph reserve that later versions count."""
 

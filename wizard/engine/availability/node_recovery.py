@@ -288,7 +288,10 @@ def _record_backup_age(interval: int | None, ledger: Ledger) -> Fraction:
 
 
 def _record_remote_backup_age(interval: int | None, context: Context, ledger: Ledger) -> Fraction:
-    """Record the age of the newest complete backup at another site, which may take the link's whole window."""
+    """Record the age of the newest complete backup at another site, which may take the link's whole window.
+
+    The backup is written over the link, so no local run precedes the transfer as in ``backup_sync_loss``.
+    """
     minutes = interval or context.rules("recovery.backup_interval_minutes")
     title = Text("Data loss: interval plus transfer time")
     inputs = {name: value for name, value in sync_schedule_inputs(minutes, context).items() if name != "day"}
