@@ -139,7 +139,7 @@ def test_the_guide_is_searched_by_keyboard(open_window: OpenWindow) -> None:
     person.write("quorum")
     results = [guide.page_list.item(row).text() for row in range(guide.page_list.count())]
     assert results[0] == "Quorum\n(Topologies)"
-    assert results.index("Glossary") < results.index("QuorumHosts\n(Project file)")
+    assert results.index("Glossary") < results.index("QuorumHost\n(Catalogue)")
     for _ in range(results.index("Glossary") + 1):
         person.press("Down")
     assert guide.browser.textCursor().selectedText().casefold() == "quorum"
