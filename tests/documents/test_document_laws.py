@@ -9,7 +9,7 @@ import pytest
 
 from tests.support.days import DAY
 from tests.support.deals import deal_of, with_budget
-from tests.support.documents import condition_laws
+from tests.support.documents import condition_laws, limit_laws
 from tests.support.documents import document_laws as laws
 from tests.support.documents.ordinary_deals import customer_offer, ordinary_deal
 from tests.support.documents.passages import customer_files
@@ -29,6 +29,7 @@ from wizard.persistence.languages import language
 pytestmark = pytest.mark.slow
 
 FRANCS = OfferCurrency(code="CHF", rate=Decimal("0.94"), date=DAY)
+WARRANTY = {"warranty": "3 years"}
 WINDOWS = {"workload__groups__0__software": ["windows-server"]}
 
 
@@ -39,12 +40,13 @@ def test_the_laws_hold_in_both_languages(seed):
         offer = customer_offer(deal)
         files = customer_files(offer, language(code))
         assert [violation for law in laws.LAWS for violation in law(offer, language(code), files)] == []
-        assert [found for law in condition_laws.LAWS for found in law(deal, offer, language(code), files)] == []
+        deal_laws = (*condition_laws.LAWS, *limit_laws.LAWS)
+        assert [found for law in deal_laws for found in law(deal, offer, language(code), files)] == []
 
 
 def with_sales_terms(deal, seed):
     """Make some deals binding, and give others a package price or another currency."""
-    terms = ({}, {"mode": "binding"}, {}, {"package_price": True}, {}, {"currency": FRANCS}, {})
+    terms = ({}, {"mode": "binding"}, {}, {"package_price": True}, WARRANTY, {"currency": FRANCS}, {})
     return deal.terms(**terms[seed % len(terms)])
 
 
@@ -145,6 +147,50 @@ def test_each_law_of_conditions_notices_a_planted_fault(law, plant, monkeypatch)
     plant(monkeypatch)
     runs.append(violations())
     assert [bool(found) for found in runs] == [False, True]
+
+
+def forget_the_backups_places(monkeypatch):
+    monkeypatch.setattr(conditions, "_backup_places", lambda offer: [])
+
+
+def forget_the_kept_hardware(monkeypatch):
+    monkeypatch.setattr(conditions, "_kept_hardware", lambda offer: [])
+
+
+DISKLESS_HOSTS = {
+    "existing__servers": [{"name": "Old host", "count": 3, "sockets": 2, "cores": 48, "memory": "512 GiB"}],
+    "existing__hypervisor": "vmware",
+    "existing__keep_nodes": True,
+}
+
+
+@pytest.mark.parametrize(
+    ("law", "features", "answers", "plant"),
+    [
+        (limit_laws.a_backup_over_a_link_is_told, ["branches"], {}, forget_the_backups_places),
+        (limit_laws.backups_in_the_clusters_rooms_are_told, ["rooms", "off-site"], {}, forget_the_backups_places),
+        (limit_laws.kept_servers_have_no_warranty, ["vmware"], {}, forget_the_kept_hardware),
+        (limit_laws.shared_storage_has_ports_or_is_told, [], DISKLESS_HOSTS, forget_the_kept_hardware),
+        (limit_laws.media_protect_only_once_removed, [], {"backup__tape": True}, promise_a_restore),
+    ],
+)
+def test_each_law_of_limits_notices_a_planted_fault(law, features, answers, plant, monkeypatch):
+    def violations(title):
+        # Results are cached by their project, so each call needs its own.
+        deal = deal_of(30, *features, title=title, **answers).terms(**WARRANTY)
+        offer = customer_offer(deal)
+        return list(law(deal, offer, ENGLISH, customer_files(offer, ENGLISH)))
+
+    assert violations(f"{law.__name__} sound") == []
+    plant(monkeypatch)
+    assert violations(f"{law.__name__} faulty")
+
+
+def test_the_law_of_a_branch_notices_a_transfer_time_that_is_too_short():
+    short = deal_of(30, "branches", backup__offsite_window_hours=2)
+    law = limit_laws.a_branch_loses_its_transfer_time
+    assert list(law(short, short.offer, ENGLISH, {})) == []
+    assert list(law(deal_of(30, "branches"), short.offer, ENGLISH, {}))
 
 
 def test_a_reading_round_gets_every_file_of_a_deal(tmp_path):
