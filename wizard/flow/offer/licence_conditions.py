@@ -7,8 +7,9 @@ from typing import Final
 
 from wizard.model.inputs.licence_moves import licensed_today, open_licence_questions
 from wizard.model.inputs.licences import PRODUCT_NAMES, Product, product_of
+from wizard.model.inputs.site_settings import branch_count
 from wizard.model.labels.names import join_texts
-from wizard.model.results.licence_notes import transfer_note
+from wizard.model.results.licence_notes import datacenter_cores, transfer_note
 from wizard.model.sales.conditions import Condition, rounded_for_prose
 from wizard.model.sales.offer import Offer
 from wizard.model.values.text import Text
@@ -48,11 +49,21 @@ def _is_per_vm(offer: Offer) -> bool:
     return windows is None or windows.method == "per-vm"
 
 
+def _count_windows_vms(offer: Offer) -> int:
+    project = offer.project
+    running = (group for group in project.workload.groups if not group.disks_only)
+    windows = (group for group in running if "windows-server" in group.software)
+    return sum(group.count * branch_count(project, group.site) for group in windows)
+
+
 def _assumption(offer: Offer, product: Product) -> Text:
     if product == "sql":
         return Text("We assume SQL Server licences with Software Assurance, which can move.")
     if _is_per_vm(offer):
-        return Text("We assume Windows Server licences per VM with Software Assurance.")
+        text = Text(
+            "We assume Windows Server licences per VM for {n:VM|VMs}, with Software Assurance also for the CALs."
+        )
+        return text.filled(n=_count_windows_vms(offer))
     return Text("We assume that the Windows Server licences of today’s hosts move to the new servers.")
 
 
@@ -74,11 +85,11 @@ def _caveats(offer: Offer, assumed: list[Product]) -> Iterator[Text]:
             text = Text("Datacenter licences must instead cover all {n:core|cores}; OEM licences cannot move.")
         elif lacks_cores:
             text = Text(
-                "They do not suffice for the new servers, so this offer names the rest. OEM licences cannot move."
+                "Today’s licences do not cover all new cores, so this offer names the rest. OEM licences cannot move."
             )
         else:
             text = Text("OEM licences cannot move.")
-        yield text.filled(n=offer.licensable_cores)
+        yield text.filled(n=datacenter_cores(design))
     if not any(line.part.startswith("sql-") for line in design.licence_transfer.all_lines):
         yield Text("SQL Server is not counted.")
     yield Text("Have the count confirmed.")
