@@ -22,7 +22,7 @@ _FILE_STORAGE = ("nfs", "cifs")
 def check_migration_to_new_servers(cluster: ResolvedCluster, context: Context) -> Iterator[Finding]:
     """Check an array that new servers take over. With reused servers, this is part of their reinstallation."""
     answers = context.answers
-    if cluster.external is None or not answers.migrates_on_array or answers.is_standby:
+    if cluster.external is None or not (answers.storage and answers.changes_hypervisor) or answers.is_standby:
         return
     if not any(group.owned for group in cluster.hardware.groups) and context.demand.disk_bytes:
         yield from check_space_to_migrate(cluster.external, context_after_months(context, 0))
