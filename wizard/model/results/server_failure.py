@@ -34,6 +34,8 @@ class ServerFailure:
     """The VMs without a backup, on servers whose failure needs a restore."""
     restore_mbps: Fraction | int | None = None
     """The bandwidth that the time assumes, if the VMs are restored from another site."""
+    needs_restore: bool = False
+    """Whether the VMs come back from a backup, as no other server has their disks."""
 
     @classmethod
     def of(cls, design: Design, clusters: Sequence[Design] = ()) -> ServerFailure:
@@ -45,15 +47,17 @@ class ServerFailure:
         restored = [
             cluster for cluster in clusters if not cluster.compute.plans_failure and cluster.recovery.rpo_minutes != 0
         ]
+        has_backup = design.includes_backup or design.relies_on_existing_backup
         return cls(
             has_reserve=all(cluster.compute.plans_failure for cluster in clusters),
             is_manual=any(recovery.manual_restart for recovery in recoveries),
             spans_sites=any(recovery.site_loss_survived for recovery in recoveries),
             outage_minutes=None if None in outages else max(minutes or 0 for minutes in outages),
             lost_minutes=None if None in losses else max(minutes or 0 for minutes in losses),
-            has_backup=design.includes_backup or design.relies_on_existing_backup,
+            has_backup=has_backup,
             unprotected_vms=sum(cluster.vms_without_backup for cluster in restored),
             restore_mbps=min(filter(None, map(_restore_mbps, restored)), default=None),
+            needs_restore=has_backup and any(cluster.node_count == 1 for cluster in restored),
         )
 
     @property
@@ -64,6 +68,8 @@ class ServerFailure:
     @property
     def downtime(self) -> Text:
         """What happens to the server's VMs, as a sentence."""
+        if self.outage_minutes is None and self.needs_restore:
+            return Text("Its VMs are down until it is repaired and they are restored.")
         if self.outage_minutes is None:
             return Text("Its VMs are down until it is repaired.")
         time = approximate_duration(self.outage_minutes)
