@@ -1,9 +1,10 @@
-"""Findings about guests that cannot migrate, have no HA or need anti-affinity."""
+"""Findings about guests that cannot migrate, have no HA, need anti-affinity or fit the nodes badly."""
 
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
+from fractions import Fraction
 
 from wizard.engine.cluster.resolved import ResolvedCluster
 from wizard.engine.compute.anti_affinity import anti_affinity_groups
@@ -15,6 +16,7 @@ from wizard.model.labels.names import abbreviate_vm_names
 from wizard.model.results.findings import Finding
 from wizard.model.values.judgement import Level
 from wizard.model.values.text import Text, VmNames
+from wizard.model.values.units import floor_exact
 
 
 def check_guest_mobility(cluster: ResolvedCluster, context: Context) -> Iterator[Finding]:
@@ -155,3 +157,23 @@ def _check_memory_after_failure(cluster: ResolvedCluster, context: Context) -> I
             all=context.demand.required_memory_bytes,
         )
         yield context.finding(Level.WARNING, "default.node_failures/memory-without-ha", text)
+
+
+def check_unequal_nodes(cluster: ResolvedCluster, context: Context) -> Iterator[Finding]:
+    """Say so if the totals promise too much, because some nodes run out of memory and others out of cores."""
+    demand = context.demand
+    if len(cluster.kinds) == 1 or not (demand.weighted_vcpus and demand.required_memory_bytes):
+        return
+    cores_per_byte = Fraction(demand.weighted_vcpus) / demand.vcpus_per_core / demand.required_memory_bytes
+    nodes = cluster.node_capacities
+    usable = [min(node.cores, floor_exact(node.memory_bytes * cores_per_byte)) for node in nodes]
+    failures = cluster.shape.failures
+    usable_cores = sum(cluster.surviving_amounts(usable, failures))
+    cores = cluster.available("cores", failures)
+    by_totals = min(cores, floor_exact(cluster.available("memory", failures) * cores_per_byte))
+    if usable_cores < by_totals * (1 - context.rules("meeting.unusable_share")):
+        text = Text(
+            "Some nodes have little memory for their cores. VMs of your average size can use only about {usable} "
+            "of the {n:available core|available cores}."
+        )
+        yield context.advice("limit", "meeting.unusable_share", text.filled(usable=usable_cores, n=cores))
