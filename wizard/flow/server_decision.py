@@ -165,6 +165,8 @@ def _describe_keeping(project: Project, verdict: ExistingAssessment | None, desi
         # One verdict for all clusters would hide that some keep their servers and others do not.
         kept = [cluster_label(site) for site in design.per_site if site.design.retained_nodes]
         text = Text("We plan new servers for {new}, and keep the existing ones for {kept}.")
+        if any(site.design.node_count > site.design.retained_nodes > 0 for site in design.per_site):
+            text = Text("We plan new servers for {new}, and add some to the existing ones for {kept}.")
         return text.filled(new=abbreviate_names(new), kept=abbreviate_names(kept))
     count = sum(nodes.count for nodes in design.cluster_nodes if nodes.owned)
     total = project_estate(project).hosts
