@@ -16,13 +16,15 @@ from tests.support.documents.passages import customer_files
 from tests.support.documents.reading_round import write_deal
 from tests.support.features import HOST
 from tests.support.property_runs import example_count
-from wizard.documents.offer import failure_table, key_facts, scope, second_page, sizing
+from wizard.documents.offer import failure_table, key_facts, prerequisites, scope, second_page, sizing
 from wizard.documents.workbook import sheets, text_sheets
 from wizard.flow.export import revision_changes
 from wizard.flow.offer import conditions, licence_conditions
 from wizard.model.inputs.offer_terms import OfferCurrency
 from wizard.model.inputs.standard import Deviation
+from wizard.model.results.design import Design
 from wizard.model.sales.offer import Offer
+from wizard.model.sales.survey_answers import cores_to_license
 from wizard.model.values.text import ENGLISH, Text
 from wizard.persistence.languages import language
 
@@ -157,6 +159,27 @@ def forget_the_kept_hardware(monkeypatch):
     monkeypatch.setattr(conditions, "_kept_hardware", lambda offer: [])
 
 
+def trust_the_old_backup(monkeypatch):
+    monkeypatch.setattr(Design, "relies_on_existing_backup", property(lambda design: True))
+
+
+def forget_the_rooms(monkeypatch):
+    monkeypatch.setattr(prerequisites, "_room_facts", lambda source: [])
+
+
+def forget_the_limits(monkeypatch):
+    monkeypatch.setattr(conditions, "limit_conditions", lambda offer: [])
+
+
+def forget_the_provider(monkeypatch):
+    monkeypatch.setattr(conditions, "_provider", lambda offer: [])
+
+
+def count_every_installed_core(monkeypatch):
+    monkeypatch.setattr(licence_conditions, "datacenter_cores", cores_to_license)
+
+
+ONE_WINDOWS_GROUP = {**WINDOWS, "existing__servers": [{**HOST, "count": 3}], "licences__windows": "per-vm"}
 DISKLESS_HOSTS = {
     "existing__servers": [{"name": "Old host", "count": 3, "sockets": 2, "cores": 48, "memory": "512 GiB"}],
     "existing__hypervisor": "vmware",
@@ -172,6 +195,21 @@ DISKLESS_HOSTS = {
         (limit_laws.kept_servers_have_no_warranty, ["vmware"], {}, forget_the_kept_hardware),
         (limit_laws.shared_storage_has_ports_or_is_told, [], DISKLESS_HOSTS, forget_the_kept_hardware),
         (limit_laws.media_protect_only_once_removed, [], {"backup__tape": True}, promise_a_restore),
+        (limit_laws.no_backup_survives_a_reinstallation, ["vmware"], {"backup__wanted": False}, trust_the_old_backup),
+        (limit_laws.a_cluster_across_rooms_names_its_needs, ["rooms"], {}, forget_the_rooms),
+        (limit_laws.a_mesh_names_its_limit, [], {"preferences__topology": "hci-ceph-mesh"}, forget_the_limits),
+        (
+            limit_laws.a_provider_has_its_restore_time_and_fees,
+            ["rooms"],
+            {"backup__offsite": "hosted"},
+            forget_the_provider,
+        ),
+        (
+            limit_laws.datacenter_counts_the_cores_to_license,
+            ["branches"],
+            ONE_WINDOWS_GROUP,
+            count_every_installed_core,
+        ),
     ],
 )
 def test_each_law_of_limits_notices_a_planted_fault(law, features, answers, plant, monkeypatch):

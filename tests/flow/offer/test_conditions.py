@@ -1,5 +1,7 @@
 """What an offer's price is based on, after answers and in later revisions."""
 
+import re
+
 import pytest
 
 from tests.support.deals import deal_of
@@ -88,3 +90,36 @@ def test_shared_storage_has_ports_or_is_said_to_have_none(storage):
     assert (has_ports, "servers/storage-ports" in keys_of(deal)) == (bool(storage), not storage)
     assert list(migration_needs_are_told(deal, deal.offer, ENGLISH, {})) == []
     assert "reinstalled one at a time" in " ".join(table_of(deal.offer, ENGLISH))
+
+
+def conditions_of(deal):
+    return " ".join(table_of(deal.offer, ENGLISH))
+
+
+def test_a_branch_on_an_unknown_link_has_its_restore_time():
+    tills = {"name": "Till", "count": 2, "vcpus": 2, "memory": "8 GiB", "disk": "150 GiB", "site": "Shop"}
+    sites = [{"name": "Works"}, {"name": "Shop", "role": "branch", "ha": False}]
+    groups = [*deal_of(30).project.workload.groups, tills]
+    deal = deal_of(30, sites=sites, workload__groups=groups, backup__wanted=True)
+    (link,) = (link for place in deal.design.locations for link in place.links if link.purpose == "backup")
+    # 300 GiB at 1.7:1 are 189 GB, and 80 % of 2 Mbit/s carry 17.3 GB a day.
+    assert link.mbps_needed == 2
+    assert "restore can each take about 11 days." in conditions_of(deal)
+    deal.answer({"site_links": [{"between": ["Works", "Shop"], "gbps": 1}]})
+    assert "minimum bandwidth" not in conditions_of(deal)
+
+
+def test_a_standby_cluster_is_said_to_have_no_reserve():
+    mirrored = deal_of(60, "standby", availability__site_rpo_minutes=30)
+    assert mirrored.design.clusters[-1].design.node_count == 3
+    assert "standby/reserve" in keys_of(mirrored) - keys_of(deal_of(60))
+
+
+@pytest.mark.parametrize(("memory", "usable"), [("96 GiB", ["about 28 of the 72"]), ("768 GiB", [])])
+def test_nodes_with_little_memory_do_not_count_with_all_their_cores(memory, usable):
+    """VMs need 12 GiB per core. After a failure, two hosts give 10 cores each, and two give 4 of their 42."""
+    large = {**HOST, "count": 3, "cores": 16, "threads": 32}
+    small = {**HOST, "name": "Small host", "count": 2, "memory": memory}
+    deal = deal_of(24, existing__servers=[large, small], existing__keep_nodes=True, existing__topology="hci-ceph")
+    texts = [str(finding.text) for finding in deal.design.findings if finding.key == "meeting.unusable_share"]
+    assert re.findall(r"about \d+ of the \d+", " ".join(texts)) == usable

@@ -3,9 +3,29 @@
 The laws read the design and the answers, and not the record of facts from which the conditions are built.
 """
 
+from wizard.model.parts.topology import Topology
+from wizard.model.values.durations import approximate_duration
 from wizard.model.values.units import MINUTES_PER_HOUR
 
-_REMOVED_MEDIA = {"en": "removed and stored elsewhere", "de": "entnommen und ausgelagert"}
+_WORDS = {
+    "removed media": {"en": "removed and stored elsewhere", "de": "entnommen und ausgelagert"},
+    "existing backup": {"en": "your existing backup", "de": "Ihrer vorhandenen Datensicherung"},
+    "own power": {"en": "sites needs its own", "de": "Clusters braucht eine eigene"},
+    "Corosync link": {"en": "Corosync needs two", "de": "Corosync benötigt zwei"},
+    "direct cables": {"en": "a further node needs switches", "de": "weiterer Knoten braucht Switches"},
+    "provider fees": {"en": "fees of the provider", "de": "Gebühren des Anbieters"},
+    "assured CALs": {"en": "also for the CALs", "de": "auch für die CALs"},
+}
+
+
+def _text_of(passages):
+    return " ".join(" ".join(passage.text for passage in passages).split())
+
+
+def _wording_differences(files, language, subject, applies):
+    for name in ("offer", "bill"):
+        if (_WORDS[subject][language.code] in _text_of(files[name])) != applies:
+            yield f"{name}: {subject} should {'' if applies else 'not '}be named"
 
 
 def _differences(offer, key, applies):
@@ -60,9 +80,50 @@ def shared_storage_has_ports_or_is_told(deal, offer, language, files):
 def media_protect_only_once_removed(deal, offer, language, files):
     backup = offer.design.backup
     has_media = backup is not None and (backup.tape is not None or backup.removable is not None)
-    text = " ".join(passage.text for passage in files["offer"])
-    if has_media != (_REMOVED_MEDIA[language.code] in text):
-        yield "the removal of the media"
+    yield from _wording_differences(files, language, "removed media", has_media)
+
+
+def no_backup_survives_a_reinstallation(deal, offer, language, files):
+    if offer.project.existing.needs_reinstallation:
+        yield from _wording_differences(files, language, "existing backup", applies=False)
+
+
+def a_cluster_across_rooms_names_its_needs(deal, offer, language, files):
+    clusters = [cluster.design for cluster in offer.design.clusters]
+    yield from _wording_differences(files, language, "own power", any(cluster.rooms for cluster in clusters))
+    is_stretched = any(cluster.quorum.tie_breaker for cluster in clusters)
+    if is_stretched:
+        yield from _wording_differences(files, language, "Corosync link", applies=True)
+
+
+def a_mesh_names_its_limit(deal, offer, language, files):
+    active = [cluster.design for cluster in offer.design.clusters if cluster.role != "standby"]
+    topologies = {cluster.topology for design in active for cluster in design.configuration.clusters}
+    yield from _wording_differences(files, language, "direct cables", Topology.HCI_CEPH_MESH in topologies)
+
+
+def a_provider_has_its_restore_time_and_fees(deal, offer, language, files):
+    backup = offer.design.backup
+    links = [] if backup is None else filter(None, (backup.offsite_copy, backup.provider_line))
+    times = [link.provider_restore_minutes for link in links if link.provider_restore_minutes]
+    yield from _wording_differences(files, language, "provider fees", bool(times))
+    for minutes in times:
+        if " ".join(approximate_duration(minutes).render(language).split()) not in _text_of(files["offer"]):
+            yield f"a restore of {minutes} minutes"
+
+
+def datacenter_counts_the_cores_to_license(deal, offer, language, files):
+    """Microsoft counts at least 16 cores for a server and 8 for a processor, in each cluster that can run Windows."""
+    condition = next((found for found in offer.conditions if found.key == "licences"), None)
+    if condition is None or "Datacenter licences must" not in str(condition.consequence):
+        return
+    yield from _wording_differences(files, language, "assured CALs", applies=True)
+    # The ordinary deals run no Windows Server at a branch.
+    clusters = [cluster.design for cluster in offer.design.clusters if cluster.role != "branch"]
+    servers = [nodes for cluster in clusters for nodes in cluster.nodes if nodes.role == "compute"]
+    cores = sum(nodes.count * max(16, 8 * nodes.sockets, nodes.cores) for nodes in servers)
+    if f"all {cores} cores" not in " ".join(str(condition.consequence).split()):
+        yield f"not {cores} cores: {condition.consequence}"
 
 
 LAWS = (
@@ -72,4 +133,9 @@ LAWS = (
     kept_servers_have_no_warranty,
     shared_storage_has_ports_or_is_told,
     media_protect_only_once_removed,
+    no_backup_survives_a_reinstallation,
+    a_cluster_across_rooms_names_its_needs,
+    a_mesh_names_its_limit,
+    a_provider_has_its_restore_time_and_fees,
+    datacenter_counts_the_cores_to_license,
 )
