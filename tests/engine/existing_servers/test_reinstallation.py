@@ -116,3 +116,11 @@ def test_a_reused_array_needs_new_volumes_with_any_servers(hypervisor, keeps, co
         existing__keep_nodes=keeps,
     ).design
     assert sum("VMFS" in str(finding.text) for finding in design.warnings) == count
+
+
+def test_block_storage_needs_the_full_disk_of_a_vm_that_is_sized_by_usage():
+    storage = [{"kind": "iscsi", "usable": "20 TiB", "imported_size": "20 TiB"}]
+    usage = {"workload__size_by": "measured", "workload__groups": [vm_group(10, disk=1536, disk_used="500 GiB")]}
+    deal = deal_of(existing__servers=HOSTS, existing__storage=storage, existing__hypervisor="vmware", **usage)
+    assert deal.assessment.demand.disk_bytes < 10 * 1536 << 30
+    assert any("at least 1.5 TiB of unassigned space" in str(finding.text) for finding in deal.design.findings)

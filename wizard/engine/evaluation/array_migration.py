@@ -9,6 +9,7 @@ from wizard.engine.cluster.resolved import ResolvedCluster
 from wizard.engine.evaluation.runway import context_after_months
 from wizard.engine.requirements.context import Context
 from wizard.engine.requirements.design_standard import stored_bytes
+from wizard.engine.requirements.usage_sizing import allocated_disk, allocated_disk_bytes
 from wizard.model.inputs.project import ExternalStorage
 from wizard.model.results.findings import Finding
 from wizard.model.values.judgement import Level
@@ -32,6 +33,10 @@ def check_space_to_migrate(system: ExternalStorage, context: Context, used: int 
     """Compare the free space with today's disks at their full size; ``used`` is the reported use [bytes]."""
     data = context.demand.disk_bytes
     largest = context.demand.largest_disk_bytes
+    if system.kind not in _FILE_STORAGE:
+        # Shared LVM reserves each disk in full, also if the sizing counts only the used space.
+        data = max(data, allocated_disk_bytes(context.answers.groups))
+        largest = max([largest, *map(allocated_disk, context.answers.groups)])
     if system.may_have_more and system.kind not in _FILE_STORAGE:
         # An export shows only the datastores, and not the array's unassigned space.
         text = Text(
