@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Hashable, Iterator
 from dataclasses import replace
+from fractions import Fraction
 from typing import Final
 
 from wizard.documents.formatting import MAX_SENTENCE_LENGTH
@@ -21,6 +22,7 @@ from wizard.flow.results.spare_growth import with_spare_growth
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.inputs.project import Project, Revision
 from wizard.model.inputs.revisions import project_as_sent, without_revisions
+from wizard.model.results.backup import BackupDesign
 from wizard.model.sales.conditions import SUBJECT_LABELS
 from wizard.model.sales.offer import Offer, OfferChange
 from wizard.model.sales.offer_facts import offer_facts
@@ -31,6 +33,8 @@ from wizard.model.values.text import Text
 
 _MAX_SUMMARY_LENGTH: Final = 200
 """More characters of a typed text would push the price off page 1."""
+_NOTABLE_SLOWDOWN: Final = Fraction(3, 2)
+"""A restore takes a little longer with every added VM, which is not worth a sentence on page 1."""
 _SUBJECTS_WITHOUT_ROW: Final = ("attack", "other site")
 _GROUP_ORDER: Final = (
     *("nodes", "main site", "hardware", "further site", "branches"),
@@ -176,6 +180,15 @@ def _further_losses(old: Offer, new: Offer) -> Iterator[Text]:
     for loss in worse_facts(offer_facts(old), offer_facts(new)):
         if loss.subject in _SUBJECTS_WITHOUT_ROW:
             yield loss.text
+    yield from _slower_restore(old.design.backup, new.design.backup)
+
+
+def _slower_restore(old: BackupDesign | None, new: BackupDesign | None) -> Iterator[Text]:
+    if old is None or new is None or not (old.restore_all_minutes and new.restore_all_minutes):
+        return
+    if new.restore_all_minutes > old.restore_all_minutes * _NOTABLE_SLOWDOWN:
+        text = Text("A full restore now takes {time:minutes} instead of {before:minutes}.")
+        yield text.filled(time=new.restore_all_minutes, before=old.restore_all_minutes)
 
 
 def _is_complete_in_brief(pair: RowPair) -> bool:
