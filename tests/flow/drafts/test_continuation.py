@@ -97,3 +97,11 @@ def test_a_total_with_a_purchase_price_is_not_recorded():
 
 def test_a_sent_revision_needs_no_record():
     assert record_of(deal_of(8).send()) is None
+
+
+def test_earlier_hardware_at_its_old_price_is_not_said_to_cost_more():
+    deal = small_deal()
+    question = reopened(deal, with_dearer_processor(deal, 10_000)).question
+    assert "would now cost" in str(question.describe())
+    unchanged = question.earlier.model_copy(update={"total_net": question.keeping.assessment.offer_total_net})
+    assert "it costs much less than the earlier hardware" in str(replace(question, earlier=unchanged).describe())

@@ -34,6 +34,8 @@ _EVERYDAY_SENTENCES: Final[dict[Reason, Text]] = {
     "prices": Text("We now suggest other servers, because the earlier ones ({shown}) have no current price."),
     "saving": Text("We now suggest other servers, because the earlier ones ({shown}) would now cost {now}."),
 }
+_CHEAPER: Final = Text("The design has changed, because it costs much less than the earlier hardware ({shown}).")
+_CHEAPER_IN_EVERYDAY_WORDS: Final = Text("We now suggest servers that cost much less than the earlier ones ({shown}).")
 
 
 @dataclass(frozen=True, slots=True)
@@ -56,6 +58,8 @@ class HardwareQuestion:
             return sentences[self.reason].filled(shown=shown)
         kept = self.keeping.assessment
         assert kept is not None
+        if (kept.offer_total_net, kept.currency) == (earlier.total_net, earlier.currency):
+            return (_CHEAPER_IN_EVERYDAY_WORDS if in_everyday_words else _CHEAPER).filled(shown=shown)
         now = Text("{total:estimate} {currency}", total=kept.offer_total_net, currency=kept.currency)
         return sentences[self.reason].filled(shown=shown, now=now)
 
