@@ -1,13 +1,15 @@
 """What an offer's price is based on, after answers and in later revisions."""
 
 import re
+from dataclasses import replace
 
 import pytest
 
-from tests.support.deals import deal_of
+from tests.support.deals import SIZER, deal_of
 from tests.support.documents.condition_laws import migration_needs_are_told, table_of
 from tests.support.documents.example_documents import document_texts
 from tests.support.features import HOST
+from tests.support.prices.purchases import with_orderable_parts
 from wizard.documents.offer.document import offer_document
 from wizard.model.sales.offer_facts import offer_facts
 from wizard.model.values.text import ENGLISH
@@ -123,3 +125,18 @@ def test_nodes_with_little_memory_do_not_count_with_all_their_cores(memory, usab
     deal = deal_of(24, existing__servers=[large, small], existing__keep_nodes=True, existing__topology="hci-ceph")
     texts = [str(finding.text) for finding in deal.design.findings if finding.key == "meeting.unusable_share"]
     assert re.findall(r"about \d+ of the \d+", " ".join(texts)) == usable
+
+
+def test_the_warranty_of_an_item_leaves_out_kept_servers_too():
+    sizer = replace(SIZER, catalogue=with_orderable_parts(SIZER.catalogue))
+    assert "servers/warranty" in keys_of(deal_of(60, "vmware", sizer=sizer))
+
+
+@pytest.mark.parametrize("has_hosts", [True, False])
+def test_no_calculation_says_that_licences_which_move_are_bought(has_hosts):
+    hosts = {"existing__servers": [{**HOST, "count": 3}]} if has_hosts else {}
+    design = deal_of(30, workload__groups__0__software=["windows-server"], **hosts).design
+    titles = [str(found.title) for found in design.calculations if str(found.title).startswith("Licence ")]
+    of_purchases = [title for title in titles if "with Software Assurance" not in title]
+    assert len(of_purchases) == 2
+    assert all(("if none of today’s" in title) is has_hosts for title in of_purchases)

@@ -67,7 +67,8 @@ def backups_in_the_clusters_rooms_are_told(deal, offer, language, files):
 
 
 def kept_servers_have_no_warranty(deal, offer, language, files):
-    promises_warranty = bool(offer.particulars.warranty)
+    warranties = [offer.particulars.warranty, *(line.article.warranty for line in offer.lines if line.counted)]
+    promises_warranty = any(warranties)
     yield from _differences(offer, "servers/warranty", promises_warranty and bool(offer.design.retained_nodes))
 
 
