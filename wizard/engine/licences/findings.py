@@ -61,7 +61,7 @@ def describe_cores(edition: Edition, required: RequiredCores, calculator: Licenc
         counts.append(Text("{n:core|cores}, licensed per VM", n=per_vm))
     text = join_texts(counts, "; ")
     owned = min(per_host + per_vm, calculator.owned_cores(edition))
-    return Text("{cores}, {n} already owned", cores=text, n=owned) if owned else text
+    return Text("{cores}, {n} counted as owned", cores=text, n=owned) if owned else text
 
 
 def _check_windows(required: RequiredCores, calculator: LicenceCalculator, context: Context) -> Iterator[Finding]:

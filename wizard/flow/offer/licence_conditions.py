@@ -9,7 +9,7 @@ from wizard.model.inputs.licence_moves import licensed_today, open_licence_quest
 from wizard.model.inputs.licences import PRODUCT_NAMES, Product, product_of
 from wizard.model.inputs.site_settings import branch_count
 from wizard.model.labels.names import join_texts
-from wizard.model.results.licence_notes import datacenter_cores, transfer_note
+from wizard.model.results.licence_notes import SQL_NOT_COUNTED, datacenter_cores, transfer_note
 from wizard.model.sales.conditions import Condition, rounded_for_prose
 from wizard.model.sales.offer import Offer
 from wizard.model.values.text import Text
@@ -61,7 +61,8 @@ def _assumption(offer: Offer, product: Product) -> Text:
         return Text("We assume SQL Server licences with Software Assurance, which can move.")
     if _is_per_vm(offer):
         text = Text(
-            "We assume Windows Server licences per VM for {n:VM|VMs}, with Software Assurance also for the CALs."
+            "We assume that you own Windows Server licences for {n:VM|VMs}, per VM and with "
+            "Software Assurance also for the CALs."
         )
         return text.filled(n=_count_windows_vms(offer))
     return Text("We assume that the Windows Server licences of today’s hosts move to the new servers.")
@@ -91,5 +92,5 @@ def _caveats(offer: Offer, assumed: list[Product]) -> Iterator[Text]:
             text = Text("OEM licences cannot move.")
         yield text.filled(n=datacenter_cores(design))
     if not any(line.part.startswith("sql-") for line in design.licence_transfer.all_lines):
-        yield Text("SQL Server is not counted.")
+        yield SQL_NOT_COUNTED
     yield Text("Have the count confirmed.")
