@@ -22,6 +22,7 @@ from wizard.flow.export import revision_changes
 from wizard.flow.offer import conditions, licence_conditions
 from wizard.model.inputs.offer_terms import OfferCurrency
 from wizard.model.inputs.standard import Deviation
+from wizard.model.results import licence_notes
 from wizard.model.results.design import Design
 from wizard.model.sales.offer import Offer
 from wizard.model.sales.survey_answers import cores_to_license
@@ -175,10 +176,23 @@ def forget_the_provider(monkeypatch):
     monkeypatch.setattr(conditions, "_provider", lambda offer: [])
 
 
+def forget_the_first_copy(monkeypatch):
+    monkeypatch.setattr(conditions, "_first_copy", lambda offer: [])
+
+
+def forget_the_backups_rates(monkeypatch):
+    monkeypatch.setattr(conditions, "_backup", lambda offer, assumed: [])
+
+
+def forget_sql_server(monkeypatch):
+    monkeypatch.setattr(licence_notes, "SQL_NOT_COUNTED", None)
+
+
 def count_every_installed_core(monkeypatch):
     monkeypatch.setattr(licence_conditions, "datacenter_cores", cores_to_license)
 
 
+ZFS_STANDBY = {"workload__groups__0__count": 6, "availability__rpo_minutes": 15, "availability__site_rpo_minutes": 30}
 ONE_WINDOWS_GROUP = {**WINDOWS, "existing__servers": [{**HOST, "count": 3}], "licences__windows": "per-vm"}
 DISKLESS_HOSTS = {
     "existing__servers": [{"name": "Old host", "count": 3, "sockets": 2, "cores": 48, "memory": "512 GiB"}],
@@ -198,12 +212,11 @@ DISKLESS_HOSTS = {
         (limit_laws.no_backup_survives_a_reinstallation, ["vmware"], {"backup__wanted": False}, trust_the_old_backup),
         (limit_laws.a_cluster_across_rooms_names_its_needs, ["rooms"], {}, forget_the_rooms),
         (limit_laws.a_mesh_names_its_limit, [], {"preferences__topology": "hci-ceph-mesh"}, forget_the_limits),
-        (
-            limit_laws.a_provider_has_its_restore_time_and_fees,
-            ["rooms"],
-            {"backup__offsite": "hosted"},
-            forget_the_provider,
-        ),
+        (limit_laws.a_provider_has_its_fees, ["rooms"], {"backup__offsite": "hosted"}, forget_the_provider),
+        (limit_laws.a_first_copy_of_days_is_told, [], {"backup__offsite": "one-way"}, forget_the_first_copy),
+        (limit_laws.an_assumed_change_rate_is_told, [], {}, forget_the_backups_rates),
+        (limit_laws.unwatched_replication_is_told, ["standby"], ZFS_STANDBY, forget_the_limits),
+        (limit_laws.an_estimate_for_windows_leaves_out_sql_server, [], WINDOWS, forget_sql_server),
         (
             limit_laws.datacenter_counts_the_cores_to_license,
             ["branches"],

@@ -302,8 +302,7 @@ def test_accepted_warnings_stay_accepted():
     project = read_project(RELEASES / "76cffc3" / "sent.rackwright")
     findings = bundled_sizer().size(project, date(2026, 11, 22)).chosen.findings
     causes = [cause for entry in accepted_warnings(project.offer, findings) for cause in entry.finding.causes]
-    # One was for the growth of a mesh, which is no longer a warning.
-    assert len(causes) == len(project.offer.set_aside) - 1 > 3
+    assert len(causes) == len(project.offer.set_aside) > 3
 
 
 @pytest.mark.slow

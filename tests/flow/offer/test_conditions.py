@@ -34,8 +34,9 @@ def test_a_bid_gets_no_assumption_of_ours():
     assert {condition.subject for condition in conditions} == {"limits"}
 
 
-def test_rented_space_depends_on_the_compression():
-    assert "backup/compression" not in keys_of(deal_of(2))
+def test_the_backups_assumed_rates_are_named():
+    assert "We assume 1.7:1 compression and a daily change of 3 % of the data." in conditions_of(deal_of(2))
+    assert "We assume 1.7:1 compression." in conditions_of(deal_of(2, backup__daily_change_percent=5))
     assert {"backup/compression", "backup/rent"} <= keys_of(deal_of(2, backup__offsite="hosted"))
 
 

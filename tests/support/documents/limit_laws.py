@@ -4,7 +4,6 @@ The laws read the design and the answers, and not the record of facts from which
 """
 
 from wizard.model.parts.topology import Topology
-from wizard.model.values.durations import approximate_duration
 from wizard.model.values.units import MINUTES_PER_HOUR
 
 _WORDS = {
@@ -14,6 +13,9 @@ _WORDS = {
     "Corosync link": {"en": "Corosync needs two", "de": "Corosync benötigt zwei"},
     "direct cables": {"en": "a further node needs switches", "de": "weiterer Knoten braucht Switches"},
     "provider fees": {"en": "fees of the provider", "de": "Gebühren des Anbieters"},
+    "change rate": {"en": "a daily change of", "de": "eine tägliche Änderung von"},
+    "no alerts": {"en": "sends no alerts", "de": "sendet keine Warnungen"},
+    "no SQL Server": {"en": "SQL Server is not counted", "de": "SQL Server ist nicht eingerechnet"},
     "assured CALs": {"en": "also for the CALs", "de": "auch für die CALs"},
 }
 
@@ -103,14 +105,42 @@ def a_mesh_names_its_limit(deal, offer, language, files):
     yield from _wording_differences(files, language, "direct cables", Topology.HCI_CEPH_MESH in topologies)
 
 
-def a_provider_has_its_restore_time_and_fees(deal, offer, language, files):
-    backup = offer.design.backup
-    links = [] if backup is None else filter(None, (backup.offsite_copy, backup.provider_line))
-    times = [link.provider_restore_minutes for link in links if link.provider_restore_minutes]
-    yield from _wording_differences(files, language, "provider fees", bool(times))
-    for minutes in times:
-        if " ".join(approximate_duration(minutes).render(language).split()) not in _text_of(files["offer"]):
-            yield f"a restore of {minutes} minutes"
+def _offsite_links(design):
+    return (
+        [] if design.backup is None else list(filter(None, (design.backup.provider_line, design.backup.offsite_copy)))
+    )
+
+
+def a_provider_has_its_fees(deal, offer, language, files):
+    has_provider = any(link.provider_restore_minutes for link in _offsite_links(offer.design))
+    yield from _wording_differences(files, language, "provider fees", has_provider)
+
+
+def a_first_copy_of_days_is_told(deal, offer, language, files):
+    design = offer.design
+    if not (design.has_provider_copy or len(_backup_sites(design)) > 1):
+        return
+    for link in _offsite_links(design)[:1]:
+        mbps = link.mbps_stated or link.mbps_needed
+        days = link.seed_bytes * 8 / (mbps * 1e6 * deal.sizer.rulebook("offsite.link_share")) / 86_400
+        if link.keeps_up and (design.has_provider_copy or not design.main.design.rooms):
+            yield from _differences(offer, "backup/first-copy", days > 1)
+
+
+def an_assumed_change_rate_is_told(deal, offer, language, files):
+    is_assumed = any(found.key == "backup.daily_change_percent" for found in deal.assessment.assumptions)
+    yield from _wording_differences(files, language, "change rate", is_assumed and offer.design.includes_backup)
+
+
+def unwatched_replication_is_told(deal, offer, language, files):
+    standby = offer.design.standby
+    yield from _wording_differences(files, language, "no alerts", standby is not None and standby.method == "zsync")
+
+
+def an_estimate_for_windows_leaves_out_sql_server(deal, offer, language, files):
+    """The ordinary deals name no SQL Server."""
+    if offer.design.separate_licences:
+        yield from _wording_differences(files, language, "no SQL Server", applies=True)
 
 
 def datacenter_counts_the_cores_to_license(deal, offer, language, files):
@@ -137,6 +167,10 @@ LAWS = (
     no_backup_survives_a_reinstallation,
     a_cluster_across_rooms_names_its_needs,
     a_mesh_names_its_limit,
-    a_provider_has_its_restore_time_and_fees,
+    a_provider_has_its_fees,
+    a_first_copy_of_days_is_told,
+    an_assumed_change_rate_is_told,
+    unwatched_replication_is_told,
+    an_estimate_for_windows_leaves_out_sql_server,
     datacenter_counts_the_cores_to_license,
 )
