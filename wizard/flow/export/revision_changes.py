@@ -33,8 +33,8 @@ from wizard.model.values.text import Text
 
 _MAX_SUMMARY_LENGTH: Final = 200
 """More characters of a typed text would push the price off page 1."""
-_NOTABLE_SLOWDOWN: Final = Fraction(3, 2)
-"""A restore takes a little longer with every added VM, which is not worth a sentence on page 1."""
+_NOTABLE_SLOWDOWN: Final = Fraction(5, 4)
+"""A restore takes a little longer with every added VM, which is not worth a row."""
 _SUBJECTS_WITHOUT_ROW: Final = ("attack", "other site")
 _GROUP_ORDER: Final = (
     *("nodes", "main site", "hardware", "further site", "branches"),
@@ -117,6 +117,8 @@ def _compare(old: Offer, new: Offer, sent: Revision, *, has_remedies: bool) -> R
     opening = [pair.shortened(_MAX_SUMMARY_LENGTH) for pair in on_first_page]
     changed_statements = [*changed_statements, *contents, *conditions]
     details = [pair.shortened(MAX_SENTENCE_LENGTH).in_full() for pair in changed_statements]
+    slower = [] if old.design.is_rebuilt else list(_slower_restore(old.design.backup, new.design.backup))
+    details += slower
     details += (pair.in_full() for pair in changed_items)
     if not hides_amounts and (rest := new.total_net - sent.total_net - sum(pair.net for pair in changed_items)):
         # A rebuilt revision may lack the prices of its items, as in a file that a customer was sent.
@@ -131,7 +133,7 @@ def _compare(old: Offer, new: Offer, sent: Revision, *, has_remedies: bool) -> R
         summary=(*(pair.in_brief() for pair in opening), *condition_summary(conditions), *amounts),
         details=tuple(details),
         further_losses=() if old.design.is_rebuilt else tuple(_further_losses(old, new)),
-        is_summary_complete=has_all_items and opening == changed_statements,
+        is_summary_complete=has_all_items and opening == changed_statements and not slower,
     )
 
 
@@ -180,15 +182,15 @@ def _further_losses(old: Offer, new: Offer) -> Iterator[Text]:
     for loss in worse_facts(offer_facts(old), offer_facts(new)):
         if loss.subject in _SUBJECTS_WITHOUT_ROW:
             yield loss.text
-    yield from _slower_restore(old.design.backup, new.design.backup)
 
 
-def _slower_restore(old: BackupDesign | None, new: BackupDesign | None) -> Iterator[Text]:
+def _slower_restore(old: BackupDesign | None, new: BackupDesign | None) -> Iterator[ChangedRow]:
     if old is None or new is None or not (old.restore_all_minutes and new.restore_all_minutes):
         return
     if new.restore_all_minutes > old.restore_all_minutes * _NOTABLE_SLOWDOWN:
-        text = Text("A full restore now takes {time:minutes} instead of {before:minutes}.")
-        yield text.filled(time=new.restore_all_minutes, before=old.restore_all_minutes)
+        before = Text("{time:minutes}", time=old.restore_all_minutes)
+        after = Text("{time:minutes}", time=new.restore_all_minutes)
+        yield ChangedRow("fact", Text("Full restore"), before, after, (after,))
 
 
 def _is_complete_in_brief(pair: RowPair) -> bool:
