@@ -10,7 +10,7 @@ from pathlib import Path
 from typing import Final, cast
 from unittest import mock
 
-from PySide6.QtCore import QPoint, QRect
+from PySide6.QtCore import QEvent, QPoint, QRect
 from PySide6.QtWidgets import QAbstractButton, QApplication, QLabel, QWidget
 
 from tests.support import tutorial
@@ -124,6 +124,8 @@ def guide_pictures(qapp: QApplication, theme: Theme, code: str) -> Iterator[Guid
         yield GuidePicture("plain", _show_step(qapp, window, StepId.DESIGN), 660)
         dispose_window(window)
         yield from _own_price_pictures(qapp, theme, code, Path(folder))
+        # A window that outlived this folder could store its settings in that of the next language.
+        qapp.sendPostedEvents(None, QEvent.Type.DeferredDelete)
 
 
 def _show_step(qapp: QApplication, window: MainWindow, step: StepId) -> QWidget:
