@@ -35,7 +35,7 @@ def test_a_bid_gets_no_assumption_of_ours():
 
 
 def test_the_backups_assumed_rates_are_named():
-    assert "We assume 1.7:1 compression and a daily change of 3 % of the data." in conditions_of(deal_of(2))
+    assert "We assume 1.7:1 compression and 3 % daily change." in conditions_of(deal_of(2))
     assert "We assume 1.7:1 compression." in conditions_of(deal_of(2, backup__daily_change_percent=5))
     assert {"backup/compression", "backup/rent"} <= keys_of(deal_of(2, backup__offsite="hosted"))
 

@@ -13,7 +13,7 @@ _WORDS = {
     "Corosync link": {"en": "Corosync needs two", "de": "Corosync benötigt zwei"},
     "direct cables": {"en": "a further node needs switches", "de": "weiterer Knoten braucht Switches"},
     "provider fees": {"en": "fees of the provider", "de": "Gebühren des Anbieters"},
-    "change rate": {"en": "a daily change of", "de": "eine tägliche Änderung von"},
+    "change rate": {"en": "% daily change", "de": "eine tägliche Änderung von"},
     "no alerts": {"en": "sends no alerts", "de": "sendet keine Warnungen"},
     "no SQL Server": {"en": "SQL Server is not counted", "de": "SQL Server ist nicht eingerechnet"},
     "assured CALs": {"en": "also for the CALs", "de": "auch für die CALs"},
