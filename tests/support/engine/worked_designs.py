@@ -183,6 +183,7 @@ FIGURES = {
         "backup.offsite_copy.daily_minutes": 115,  # 80 % of 1000 Mbit/s are 100 MB/s: 114.5
         "backup.offsite_copy.seed_bytes": 5 * TIB,
         "backup.offsite_copy.seed_hours": 16,  # 15.3
+        "backup.offsite_copy.own_transfer_minutes": 917,  # 5.498 TB at 100 MB/s: 916.3
         "backup.offsite_copy.restore_largest_minutes": 54,  # 323.4 GB: 53.9
         "backup.tape.job_hours": 11,  # 11 TB at 300 MB/s: 10.2
         "backup.copy_rule.copies": 4,  # production data, two servers, tape
