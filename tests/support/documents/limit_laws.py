@@ -10,7 +10,7 @@ _WORDS = {
     "removed media": {"en": "removed and stored elsewhere", "de": "entnommen und ausgelagert"},
     "existing backup": {"en": "your existing backup", "de": "Ihrer vorhandenen Datensicherung"},
     "own power": {"en": "sites needs its own", "de": "Clusters braucht eine eigene"},
-    "Corosync link": {"en": "Corosync needs two", "de": "Corosync benötigt zwei"},
+    "Corosync link": {"en": "heartbeat needs two", "de": "Heartbeat benötigt zwei"},
     "direct cables": {"en": "a further node needs switches", "de": "weiterer Knoten braucht Switches"},
     "provider fees": {"en": "fees of the provider", "de": "Gebühren des Anbieters"},
     "change rate": {"en": "% daily change", "de": "eine tägliche Änderung von"},
