@@ -132,7 +132,6 @@ def test_the_keys_that_projects_store_still_exist(warnings):
         "ceph.capacity.spare_hosts",  # its key is that of the rule, and it gets its role later
         "choice.parts_checked/cooling",  # part of the note on estimated server data, like the next
         "choice.parts_checked/slots",
-        "cluster.mesh_nodes_recommended/growth",  # only an upgrade
         "cluster.latency_supported_ms/unknown",  # part of the prerequisite for the links, like the next
         "network.ceph_gbps_minimum/site-link-unknown",
     }

@@ -18,5 +18,7 @@ def test_more_vms_keep_the_sent_level_and_advise_the_higher_one():
         "basic",
     )
     deviations = [str(deviation.text) for deviation in deal.design.deviations]
-    assert "The design has Basic subscriptions; we recommend Standard subscriptions." in deviations
+    assert (
+        "The design has Basic subscriptions, a lower support level; we recommend Standard subscriptions." in deviations
+    )
     assert subscription_level(deal.answer({"preferences.subscription": "standard"}).hardware) == "standard"

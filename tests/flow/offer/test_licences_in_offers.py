@@ -46,7 +46,8 @@ def test_licences_add_to_the_total_only_as_items():
         ("04.0010", 40, "once"),
         ("04.0020", 40, "year"),
     ]
-    caveat = " The licence count is subject to confirmation; client access licences (CALs) are extra."
+    caveat = " SQL Server is not counted."
+    caveat += " The licence count is subject to confirmation; client access licences (CALs) are extra."
     caveat += " Licensing per VM needs Software Assurance, also for the CALs."
     per_host = beside.sized.windows_licensing.per_host_net
     assert str(licence_note(beside.sized, str)) == (

@@ -134,7 +134,7 @@ DEALS = {
 REWORDED = {
     "backup": "Lost data cannot be restored.",
     "drives": "Its data is lost unless it has been backed up.",
-    "failover": "They run again after the repair.",
+    "failover": "They run again after a repair and restore.",
     "offsite": "Both your data and its backups could be destroyed.",
     "offline": "An attacker could delete the backups too.",
     "healing": "Until the repair, there is one fewer copy of your data.",

@@ -38,7 +38,10 @@ def test_a_rule_is_waived_in_the_tool_and_named_on_the_budget_step(person):
     assert person.session.project.preferences.waived == ("subscription",)
     person.go(StepId.DESIGN)
     open_detail(person, "sizing")
-    assert "The design has Basic subscriptions; we recommend Standard subscriptions." in person.words()
+    assert (
+        "The design has Basic subscriptions, a lower support level; we recommend Standard subscriptions."
+        in person.words()
+    )
     person.go(StepId.BUDGET)
     person.click(person.found(QAbstractButton, "changed-rules"))
     person.press("Ctrl+Z")
