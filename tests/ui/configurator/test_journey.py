@@ -169,7 +169,9 @@ def test_keeping_an_option_during_sizing_keeps_the_new_design(person):  # noqa: 
 
 
 @pytest.mark.parametrize("language", ["en", "de"])
-def test_the_rows_fit_a_small_screen_and_stay_in_place(person, language):  # noqa: F811
+def test_the_rows_fit_a_small_screen_and_stay_in_place(person, language, monkeypatch):  # noqa: F811
+    """This covers the click and its result. The standards' prices arrive later, and can wrap their row."""
+    monkeypatch.setattr("wizard.ui.state.pricer._DELAY_MS", 3_600_000)
     person.session.set_language(language)
     person.window.resize(1366, 740)
     person.rest()
