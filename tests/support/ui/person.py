@@ -13,7 +13,7 @@ from pytestqt.qtbot import QtBot
 from shiboken6 import isValid
 
 from tests.support.ui.fakes import Answers
-from tests.support.ui.waiting import wait_while
+from tests.support.ui.waiting import finish_layouts, wait_while
 from wizard.flow.guided.steps import StepId, shown_step
 from wizard.ui.branding.tool import BrandingTool
 from wizard.ui.offer.documents.prices import PricesRow
@@ -193,13 +193,14 @@ class Person:
         self.qtbot.mouseClick(view.viewport(), Qt.MouseButton.LeftButton, Qt.KeyboardModifier.NoModifier, centre)
 
     def rest(self) -> None:
-        """Wait until the visible widgets are fully built."""
+        """Wait until the visible widgets are fully built and have their final places."""
         assert wait_while(lambda: has_pending_steps(self.window))
         active = QApplication.activeWindow()
         if active is None or not active.isVisible():
             # The offscreen platform does not restore focus after a popup or dialog closes.
             self.window.activateWindow()
         assert wait_while(lambda: has_pending_steps(self.window))  # a result may have arrived meanwhile
+        finish_layouts()
 
     def wait(self) -> None:
         """Wait until sizing has finished and no file is being read or written."""

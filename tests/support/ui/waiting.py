@@ -12,6 +12,8 @@ from wizard.ui.runtime.worker import ShareReader, Worker
 
 _POLL_MS = 5
 """Polling interval; background work may finish without posting an event."""
+_LAYOUT_PASSES = 30
+"""More than any widget has ancestors."""
 
 
 def wait_while(busy: Callable[[], bool], timeout_ms: int = 60_000) -> bool:
@@ -27,6 +29,12 @@ def wait_while(busy: Callable[[], bool], timeout_ms: int = 60_000) -> bool:
     while busy() and not deadline.hasExpired():
         loop.exec()
     return not busy()
+
+
+def finish_layouts() -> None:
+    """Give all widgets their final places. Qt passes a new size up by only one layout in each turn of its loop."""
+    for _ in range(_LAYOUT_PASSES):
+        QApplication.sendPostedEvents(None, QEvent.Type.LayoutRequest)
 
 
 def has_background_work(session) -> bool:
