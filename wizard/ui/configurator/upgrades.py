@@ -67,6 +67,10 @@ class UpgradesCard(Card):
         self.more_button.toggled.connect(self._show_rows)
         self.header.addWidget(self.more_button)
         self.hide()
+        session.replaced.connect(self._forget_upgrades)
+
+    def _forget_upgrades(self) -> None:
+        self.show_upgrades(())
 
     def show_upgrades(self, upgrades: Sequence[PricedChange] | None) -> None:
         """Show priced upgrades. While new prices are calculated, the rows stay in place but cannot be chosen."""
