@@ -169,9 +169,7 @@ def test_keeping_an_option_during_sizing_keeps_the_new_design(person):  # noqa: 
 
 
 @pytest.mark.parametrize("language", ["en", "de"])
-def test_the_rows_fit_a_small_screen_and_stay_in_place(person, language, monkeypatch):  # noqa: F811
-    """This covers the click and its result. The standards' prices arrive later, and can wrap their row."""
-    monkeypatch.setattr("wizard.ui.state.pricer._DELAY_MS", 3_600_000)
+def test_the_rows_fit_a_small_screen_and_stay_in_place(person, language):  # noqa: F811
     person.session.set_language(language)
     person.window.resize(1366, 740)
     person.rest()
@@ -191,6 +189,17 @@ def test_the_rows_fit_a_small_screen_and_stay_in_place(person, language, monkeyp
             fields[pin].plus_button.click()
             person.wait()
             assert list(map(area, buttons)) == places, name
+            wait_for_prices(person)
+            assert list(map(area, buttons)) == places, name
+
+
+def test_a_project_does_not_show_the_upgrades_of_the_one_before(person):  # noqa: F811
+    page = show(person, example("vmware-replacement"))
+    wait_for_prices(person)
+    assert page.upgrades.isVisible()
+    page.pricer._timer.setInterval(3_600_000)  # The next project's own prices must not arrive meanwhile.
+    show(person, example("two-sites"))
+    assert not page.upgrades.isVisible()
 
 
 def is_cut_off(field):

@@ -63,6 +63,18 @@ def test_the_list_prices_each_manufacturer_and_new_projects_take_the_remembered_
     assert session.project.preferences.vendor is None
 
 
+@pytest.mark.parametrize("width", [1366, 1920])
+def test_the_link_does_not_push_the_list_aside(person, width):
+    person.window.resize(width, 768)
+    choice = open_design(person, deal_of(20).project)
+    assert wait_while(lambda: person.window.view.pages[StepId.DESIGN].pricer.busy)
+    person.rest()
+    place = choice.list.mapTo(person.window, choice.list.rect().topLeft())
+    choice.remember_button.show()
+    person.rest()
+    assert choice.list.mapTo(person.window, choice.list.rect().topLeft()) == place
+
+
 def test_the_list_asks_before_it_gives_up_a_price(person):
     deal = deal_of(20, preferences__vendor="Lenovo")
     rows = grid_rows(deal.offer)

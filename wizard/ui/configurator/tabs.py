@@ -38,6 +38,7 @@ class DesignTabs(QWidget):
         self._repeated: set[str] = set()
         """The tabs whose hardware another has. They stay hidden while new prices are calculated."""
         self._frame = QFrame()
+        self._frame.setObjectName("standards-row")
         self._frame.setProperty("role", "segments")
         self._segments = QHBoxLayout(self._frame)
         self._segments.setContentsMargins(0, 0, 0, 0)
@@ -94,6 +95,7 @@ class DesignTabs(QWidget):
             button.setVisible(tab.is_offered or tab.key not in self._repeated)
             button.setAccessibleName(", ".join(filter(None, details)))
             button.setToolTip(escape_tooltip("\n".join(filter(None, (button.accessibleName(), localise(tab.hint))))))
+        self._segments.activate()  # The page decides at once whether the row fits.
 
     def _on_toggled(self) -> None:
         button = self.sender()
