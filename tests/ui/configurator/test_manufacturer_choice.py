@@ -73,6 +73,10 @@ def test_the_link_does_not_push_the_list_aside(person, width):
     choice.remember_button.show()
     person.rest()
     assert choice.list.mapTo(person.window, choice.list.rect().topLeft()) == place
+    list_width = choice.list.width()
+    open_list(choice)
+    pick(person, choice, "Dell")
+    assert choice.list.width() == list_width
 
 
 def test_the_list_asks_before_it_gives_up_a_price(person):
