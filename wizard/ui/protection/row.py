@@ -23,6 +23,7 @@ from wizard.ui.widgets.base import (
     ComboBox,
     create_label,
     create_separator,
+    keep_place_when_hidden,
     set_style_property,
     show_text,
 )
@@ -69,9 +70,7 @@ class Row(QFrame):
         details.button.setAccessibleDescription(localise(title))
         details.button.setMinimumWidth(_LINK_WIDTH)
         # The segments must not move under the pointer when a click makes the link appear.
-        policy = details.button.sizePolicy()
-        policy.setRetainSizeWhenHidden(True)
-        details.button.setSizePolicy(policy)
+        keep_place_when_hidden(details.button)
         details.body.setContentsMargins(0, 6, 0, 6)
         details.body.addWidget(fields)
         details.toggled.connect(self._show_text)

@@ -154,6 +154,13 @@ def is_explicitly_hidden(widget: QWidget) -> bool:
     return widget.isHidden() and widget.testAttribute(Qt.WidgetAttribute.WA_WState_ExplicitShowHide)
 
 
+def keep_place_when_hidden(widget: QWidget, *, is_kept: bool = True) -> None:
+    """Let a hidden widget keep its room, so that its neighbours do not move when it appears."""
+    policy = widget.sizePolicy()
+    policy.setRetainSizeWhenHidden(is_kept)
+    widget.setSizePolicy(policy)
+
+
 def show_immediately(widget: QWidget) -> None:
     """Show a newly added widget now, not in the next event-loop step, unless it was explicitly hidden."""
     if not widget.testAttribute(Qt.WidgetAttribute.WA_WState_ExplicitShowHide):
