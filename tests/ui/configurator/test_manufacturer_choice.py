@@ -8,6 +8,7 @@ from PySide6.QtTest import QTest
 
 from tests.support.days import DAY
 from tests.support.deals import deal_of
+from tests.support.ui.at_configurator import wait_for_prices
 from tests.support.ui.person import wait_while
 from wizard.flow.guided.steps import StepId
 from wizard.flow.offer.grid import enter_in_row, grid_rows
@@ -67,8 +68,7 @@ def test_the_list_prices_each_manufacturer_and_new_projects_take_the_remembered_
 def test_the_link_does_not_push_the_list_aside(person, width):
     person.window.resize(width, 768)
     choice = open_design(person, deal_of(20).project)
-    assert wait_while(lambda: person.window.view.pages[StepId.DESIGN].pricer.busy)
-    person.rest()
+    wait_for_prices(person)
     place = choice.list.mapTo(person.window, choice.list.rect().topLeft())
     choice.remember_button.show()
     person.rest()

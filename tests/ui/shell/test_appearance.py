@@ -45,7 +45,6 @@ from wizard.ui.theme import Theme, ThemeMode, load_colours
 from wizard.ui.widgets.base import Card
 from wizard.ui.widgets.responsive_columns import ResponsiveColumns
 from wizard.ui.widgets.results.device_board import DeviceButton
-from wizard.ui.widgets.scroll import lay_out_now
 
 OpenWindow = Callable[..., Person]
 _TEXT_BACKGROUND_PAIRS = [
@@ -147,12 +146,10 @@ def test_text_is_not_clipped_on_a_small_screen(open_window: OpenWindow) -> None:
             person.wait()
             for label in person.window.findChildren(QLabel):
                 if label.isVisible() and not label.wordWrap() and label is not person.window.top_bar.title:
-                    lay_out_now(label)  # A price may have arrived since the last layout pass.
                     needed = label.fontMetrics().horizontalAdvance(label.text().split("\n")[0])
                     assert needed <= label.width() + 1, (code, step.id, label.text())
             for button in person.window.findChildren(QAbstractButton):
                 if button.isVisible() and button.text():
-                    lay_out_now(button)
                     assert button.sizeHint().width() <= button.width() + 1, (code, step.id, button.text())
 
 
