@@ -6,8 +6,8 @@ import sys
 from pathlib import Path
 
 ROOT = Path(__file__).parents[2]
-BASELINE_COMMIT = "d8acc59a"
-"""Version 0.11.0: the baseline unless ``--against`` names a checkout."""
+BASELINE_COMMIT = "ca9aae99"
+"""Version 0.12.0: the baseline unless ``--against`` names a checkout."""
 
 
 def start_script(checkout, settings_folder, name, *arguments):

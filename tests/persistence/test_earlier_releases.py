@@ -43,6 +43,7 @@ VERSIONS = {
     "0464492b": "0.9.0",
     "f94c7046": "0.10.0",
     "d8acc59a": "0.11.0",
+    "ca9aae99": "0.12.0",
 }
 WITH_RESULTS = [path for release in VERSIONS for path in sorted(RELEASES.glob(f"{release}/sent*.rackwright"))]
 
