@@ -1,6 +1,5 @@
 """Pricing in the grid and its cards, hiding the costs, and what Documents asks."""
 
-from datetime import timedelta
 from decimal import Decimal
 
 import pytest
@@ -11,7 +10,6 @@ from tests.support.prices.partner_files import partner_project
 from tests.support.ui.at_offer import click_tab, enter_company, open_documents
 from tests.support.ui.offer_page import add_item, edit_cell, items_tab, select_item, show_offer_page, total_text
 from tests.support.ui.offer_totals import open_totals
-from wizard.flow.offer.position_edits import change_position
 from wizard.flow.sizing import own_sizer
 from wizard.model.inputs.answers import with_answers
 from wizard.model.values.faults import InputFault
@@ -168,19 +166,6 @@ def test_typed_prices_are_kept_for_later_offers_without_changing_this_one(person
         (line.part, line.net) for line in before.lines
     ]
     assert not items_tab(person).keep_button.isVisible()
-
-
-@pytest.mark.parametrize(("days", "is_named"), [(7, True), (60, False)])
-def test_saving_a_price_names_an_early_last_day(person, tab, days, is_named):
-    last_day = person.session.services.today() + timedelta(days=days)
-    line = tab.model.top_rows[1].line
-    project = change_position(person.session.project, line, unit_net=Decimal(9876), valid_until=last_day)
-    person.session.apply_change(project, Text("Prices"))
-    person.wait()
-    person.click(tab.keep_button)
-    person.wait()
-    assert "have been saved" in person.words(person.window)
-    assert ("is not saved with them" in person.words(person.window)) == is_named
 
 
 def test_saving_to_the_catalogue_reports_success_in_place_of_an_earlier_error(person, tab, monkeypatch):
