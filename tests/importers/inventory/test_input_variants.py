@@ -86,11 +86,27 @@ def test_a_discount_formatted_as_percent_keeps_its_decimals(tmp_path: Path) -> N
     assert [row.discount_percent for row in read_price_list(path).rows] == [Decimal("12.5"), None]
 
 
-def test_ambiguous_dates_and_discounts_are_reported(tmp_path: Path) -> None:
+@pytest.mark.parametrize(
+    ("cells", "discounts"),
+    [
+        ([0.5, 12, 7.5], ["0.5", "12", "7.5"]),
+        ([0.35, 0.2], ["35", "20"]),
+        (["0,5 %", "0,8 %"], ["0.5", "0.8"]),
+        (["0,35", "0,2"], [None, None]),
+        ([0.5, 1], [None, "1"]),
+    ],
+)
+def test_the_whole_column_says_what_a_discount_below_one_means(tmp_path: Path, cells, discounts) -> None:
+    lines = [[f"part-{number}", 1000, cell] for number, cell in enumerate(cells)]
+    rows = read_price_list(write_workbook(tmp_path / "a.xlsx", {"P": [["SKU", "Listenpreis", "Rabatt"], *lines]})).rows
+    assert [row.discount_percent for row in rows] == [discount and Decimal(discount) for discount in discounts]
+    assert ["could be" in str(row.problem) for row in rows] == [discount is None for discount in discounts]
+
+
+def test_ambiguous_dates_are_reported(tmp_path: Path) -> None:
     price_list = read_price_list(
-        write_list(tmp_path, "SKU;Listenpreis;Rabatt;Gültig bis\na;100 Euro;0,15;3/4/2027 00:00\n")
+        write_list(tmp_path, "SKU;Listenpreis;Rabatt;Gültig bis\na;100 Euro;15;3/4/2027 00:00\n")
     )
     notes = " ".join(note.render(ENGLISH) for note in price_list.notes)
     assert "read as day-first" in notes
-    assert "below 1 %" in notes
     assert (price_list.rows[0].list_net, price_list.rows[0].currency, price_list.rows[0].problem) == (100, "EUR", None)
