@@ -142,7 +142,7 @@ def test_a_project_without_amounts_or_without_their_currency_needs_no_rate() -> 
 
 
 @pytest.mark.slow
-def test_a_sent_revision_stays_in_euros_and_the_next_one_is_converted_once() -> None:
+def test_a_deal_that_was_sent_in_euros_stays_in_euros() -> None:
     def offer_with(sizer, project):
         return make_offer(
             project, sizer.size(project, DAY, offered_only=True), on=DAY, view="internal", size=sizer.size
@@ -160,7 +160,14 @@ def test_a_sent_revision_stays_in_euros_and_the_next_one_is_converted_once() -> 
     assert delivery(offer_with(dollars, sent)) == ("EUR", 100)
     changed = change_terms(sent, valid_days=10)
     offer = offer_with(dollars, changed)
-    assert delivery(offer) == ("USD", 120)
-    assert any("converted to USD at 1 EUR = 1.2 USD" in str(remark.text) for remark in offer.remarks)
+    assert delivery(offer) == ("EUR", 100)
+    assert abs(offer.total_net - sent.revisions[0].total_net) < 1
+    assert any("stays in EUR. Your prices are converted at" in str(remark.text) for remark in offer.remarks)
     again = change_terms(freeze_revision(changed, offer, ENGLISH), valid_days=20)
-    assert delivery(offer_with(dollars, again)) == ("USD", 120)
+    assert delivery(offer_with(dollars, again)) == ("EUR", 100)
+
+    plain = features.project_with()
+    changed = change_terms(freeze_revision(plain, offer_with(euros, plain), ENGLISH), valid_days=10)
+    assert offer_with(dollars, changed).currency == "EUR"
+    in_dollars = with_entered_currency(change_currency(dollars.with_converted_amounts(changed), None, "USD"), "USD")
+    assert offer_with(dollars, in_dollars).currency == "USD"

@@ -82,20 +82,25 @@ def count_amounts(terms: OfferTerms) -> int:
 
 
 def entered_currency(project: Project) -> str | None:
-    """Return the catalogue currency that a project's amounts rest on; None if it has none, or does not say."""
-    if not _has_amounts(project):
+    """Return the catalogue currency that a project's amounts and its last revision rest on; None if it is unknown."""
+    if not (_has_amounts(project) or project.revisions):
         return None
-    if project.catalogue_currency is not None or not project.revisions:
-        return project.catalogue_currency
+    return project.catalogue_currency or _currency_of_last_revision(project)
+
+
+def _currency_of_last_revision(project: Project) -> str | None:
+    """Return the currency of the last revision, if that was the catalogue's."""
+    if not project.revisions or project.revisions[-1].asked.offer.currency is not None:
+        return None
     sent = project.revisions[-1]
-    if sent.asked.offer.currency is None and _has_amounts(sent.asked):
-        return sent.currency
-    return None
+    # Amounts that were entered later do not say with which catalogue.
+    return sent.currency if _has_amounts(sent.asked) or not _has_amounts(project) else None
 
 
 def with_entered_currency(project: Project, currency: str) -> Project:
-    """Return the project with a record that its amounts, if it has any, rest on a catalogue in this currency."""
-    recorded = currency if _has_amounts(project) else None
+    """Return the project with a record that it rests on a catalogue in this currency, if that matters."""
+    has_left_sent_currency = _currency_of_last_revision(project) not in (None, currency)
+    recorded = currency if _has_amounts(project) or has_left_sent_currency else None
     if recorded == project.catalogue_currency:
         return project
     return project.model_copy(update={"catalogue_currency": recorded})
@@ -105,6 +110,7 @@ def in_catalogue_currency(project: Project, currency: str, rates: ExchangeRates)
     """Return the project with its amounts converted for a catalogue; the same object if they need no conversion.
 
     An offer in a currency of its own keeps it and its amounts, and gets the rate from the new catalogue currency.
+    So does one that has been sent: the next revision must be in the currency that the customer knows.
 
     Raises
     ------
@@ -120,7 +126,12 @@ def in_catalogue_currency(project: Project, currency: str, rates: ExchangeRates)
     rules = {id: float(_multiply(value, factor, CENT)) for id, value in _rule_amounts(project).items()}
     offer_currency = project.offer.currency
     try:
-        if offer_currency is None or offer_currency.code == old:
+        if offer_currency is None and _currency_of_last_revision(project) == old:
+            known = rates.between(old, currency)
+            day = project.revisions[-1].date if known is None else known.date
+            rate = _multiply(Fraction(1), 1 / factor, _RATE_STEP)
+            terms = with_currency(project, OfferCurrency(code=old, rate=rate, date=day)).offer
+        elif offer_currency is None or offer_currency.code == old:
             terms = _converted(with_currency(project, None).offer, factor)
         else:
             rate = _multiply(offer_currency.rate, 1 / factor, _RATE_STEP)
@@ -143,6 +154,9 @@ def describe_conversion(before: Project, currency: str, rates: ExchangeRates) ->
     rate = before.offer.with_own_rate(rates, old).between(old, currency)
     if rate is None:
         return None
+    if before.offer.currency is None and _currency_of_last_revision(before) == old:
+        text = Text("This offer stays in {old}. Your prices are converted at 1 {source} = {rate:exact} {target}.")
+        return text.filled(old=old, source=rate.source, rate=rate.rate, target=rate.target)
     text = Text("The amounts entered in this project were converted to {new} at 1 {source} = {rate:exact} {target}.")
     return text.filled(new=currency, source=rate.source, rate=rate.rate, target=rate.target)
 
