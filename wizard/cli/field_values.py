@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import re
 import shlex
 from collections.abc import Iterator
 from datetime import date
@@ -12,6 +13,9 @@ from wizard.model.inputs.project import Project
 from wizard.model.values.numerals import parse_numbers
 from wizard.persistence.project_changes import types_of_path
 from wizard.persistence.projects import plain_project
+
+_VM_MEMORY = re.compile(r"workload\.groups\.\d+\.(measured\.)?memory")
+_DECIMAL_UNIT = re.compile(r"([MGT])B\s*$", re.IGNORECASE)
 
 
 def read_value(path: str, text: str) -> object:
@@ -27,6 +31,9 @@ def read_value(path: str, text: str) -> object:
         return text or None
     if text in ("", "null"):
         return None
+    if _VM_MEMORY.fullmatch(path):
+        # As in the window: whoever gives a VM "16 GB" means 16 GiB.
+        text = _DECIMAL_UNIT.sub(r"\1iB", text)
     is_ambiguous = len(parse_numbers(text)) > 1
     if is_ambiguous or Decimal in types or date in types:
         return text
