@@ -9,6 +9,8 @@ from pathlib import Path
 import pytest
 
 from wizard import cli
+from wizard.flow.sizing import own_sizer
+from wizard.model.values.faults import FileFault
 from wizard.persistence.settings import FOLDER_VARIABLE, Settings, write_settings
 
 INVENTORY = "VM,Powerstate,CPUs,Memory,Total disk capacity MiB\n{name},poweredOn,2,4096,40960\n"
@@ -91,13 +93,12 @@ def test_control_characters_in_a_title_are_not_printed(folder: Path, capsys: pyt
 def test_a_missing_catalogue_is_reported(folder: Path, capsys: pytest.CaptureFixture[str]) -> None:
     (folder / "p.json").write_text(json.dumps(PROJECT), encoding="utf-8")
     write_settings(Settings(catalogue="/gone/own.json"))
-    assert cli.main(["size", "p.json", "--json", "--language", "de"]) == 0
+    assert cli.main(["size", "p.json", "--json"]) == 2
     out, errors = capsys.readouterr()
-    assert json.loads(out)["recommended"]
-    assert (
-        errors == "/gone/own.json: der Katalog aus den Einstellungen wurde nicht gefunden; "
-        "der mitgelieferte wird verwendet\n"
-    )
+    assert (out, errors.startswith("/gone/own.json: "), "--bundled-catalogue" in errors) == ("", True, True)
+    assert cli.main(["size", "p.json", "--brief", "--bundled-catalogue"]) == 0
+    with pytest.raises(FileFault, match=r"own\.json"):
+        own_sizer()
 
 
 def test_examples_are_listed_and_copied_as_projects(folder: Path, capsys: pytest.CaptureFixture[str]) -> None:

@@ -179,7 +179,7 @@ class OwnFiles:
         return bundled_sizer(path).with_usual_terms(self.vendor_details)
 
     def checked_sizer(self) -> Sizer:
-        """Return the sizer for a project's price. As in the commands, a missing catalogue gives the example prices.
+        """Return the sizer for a project's price. A missing catalogue gives the example prices, for drafts only.
 
         Raises
         ------
@@ -196,6 +196,12 @@ class OwnFiles:
         """Whether the catalogue was found to be unreadable, so that nothing can be priced."""
         last = self.catalogue.last
         return last is not None and last.is_substitute and not last.is_missing
+
+    @property
+    def has_substitute_prices(self) -> bool:
+        """Whether the example prices stand in for a catalogue that is missing, such as on a share that is offline."""
+        last = self.catalogue.last
+        return last is not None and last.is_substitute and last.is_missing
 
     def vendor_details(self, language: str) -> Particulars:
         """Return the branding's company details and terms in a language."""

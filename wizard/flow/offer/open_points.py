@@ -1,4 +1,7 @@
-"""What keeps an offer from being finalised, sorted into the rows in which it is settled. No text names a cost."""
+"""What keeps an offer from being finalised, in the window and in the terminal. No text names a cost.
+
+The window shows each point in the row in which it is settled.
+"""
 
 from __future__ import annotations
 
@@ -29,6 +32,8 @@ PointSubject = Literal[
     "files",
 ]
 """In the order of the rows."""
+Question = Literal["prices", "link", "servers", "own-parts"]
+"""What the seller can settle by saying that the offer is right as it is."""
 CHECK_PRICES: Final = Text("Check the prices")
 _ACTIONS: Final[dict[RemarkSubject, tuple[PointSubject, Text]]] = {
     "design": ("design", Text("Fix the design")),
@@ -53,6 +58,14 @@ class OpenPoint(NamedTuple):
     action: Text
     reasons: tuple[Text, ...] = ()
     """Empty if the row's own field or question says it all."""
+    question: Question | None = None
+    remarks: tuple[Text, ...] = ()
+    """What the question is about, without the window's advice."""
+
+
+def cheaper_parts_point(gap: Text) -> OpenPoint:
+    """Return the point for a large saving with parts that the seller's price list lacks."""
+    return OpenPoint("prices", Text("Decide on cheaper parts"), question="own-parts", remarks=(gap,))
 
 
 def is_about_costs(remark: Remark) -> bool:
@@ -81,21 +94,30 @@ def open_points(offer: Offer) -> Iterator[OpenPoint]:
             yield OpenPoint(row, action, group_remarks_by_reason(worded))
     if (misfit := unconfirmed_servers(offer)) is not None:
         question = Text("Has your supplier confirmed this hardware? If not, change it on Design.")
-        yield OpenPoint("design", Text("Confirm the server"), (misfit.text, question))
-    if slow_links := slow_link_warnings(offer):
+        yield OpenPoint("design", Text("Confirm the server"), (misfit.text, question), "servers", (misfit.text,))
+    if slow_links := tuple(warning.text for warning in slow_link_warnings(offer)):
         question = Text("Will the link be upgraded? If not, change the backup on Availability.")
-        yield OpenPoint("design", Text("Decide on the slow link"), (*(link.text for link in slow_links), question))
+        yield OpenPoint("design", Text("Decide on the slow link"), (*slow_links, question), "link", slow_links)
     if any(map(is_cost_blocker, blockers)):
         yield OpenPoint("prices", CHECK_PRICES)
     doubts = [remark for remark in offer.remarks if remark.kind in ("doubtful-price", "moved-list-price")]
-    if any(remark.asks_confirmation for remark in (*blockers, *doubts)):
-        yield OpenPoint("prices", Text("Confirm the prices"))
+    if unconfirmed := [remark for remark in (*blockers, *doubts) if remark.asks_confirmation]:
+        texts = group_remarks_by_reason(unconfirmed)
+        yield OpenPoint("prices", Text("Confirm the prices"), question="prices", remarks=texts)
 
 
 def unconfirmed_servers(offer: Offer) -> Finding | None:
     """Return the warning on hardware that corrected server data rules out, until the seller has answered it."""
     findings = unaccepted_findings(offer.project.offer, offer.sized.findings)
     return next((finding for finding in findings if finding.key == CORRECTED_SERVERS_KEY), None)
+
+
+def with_servers_confirmed(project: Project, offer: Offer, language: Language) -> Project:
+    """Return the project with that warning accepted, because the supplier has confirmed the hardware."""
+    misfit = unconfirmed_servers(offer)
+    if misfit is None:
+        return project
+    return accept_warning(project, misfit, Text("Confirmed by the supplier.").render(language))
 
 
 def slow_link_warnings(offer: Offer) -> list[Finding]:

@@ -11,7 +11,7 @@ from PySide6.QtGui import QHideEvent
 from PySide6.QtWidgets import QBoxLayout, QHBoxLayout, QVBoxLayout, QWidget
 
 from wizard.flow.export_options import FileKind, describe_missing_offer
-from wizard.flow.offer.open_points import CHECK_PRICES, OpenPoint, in_row_order, open_points
+from wizard.flow.offer.open_points import CHECK_PRICES, OpenPoint, cheaper_parts_point, in_row_order, open_points
 from wizard.flow.offer.revision_labels import is_renewable
 from wizard.model.inputs.project import Project
 from wizard.model.labels.names import join_with_and
@@ -195,8 +195,11 @@ class DocumentsTab(OfferTab):
         if offer is None or not (self._is_offer and offer.draft):
             return
         yield from open_points(offer)
-        if self.card.prices.gap_notice.gap is not None:
-            yield OpenPoint("prices", Text("Decide on cheaper parts"))
+        if (gap := self.card.prices.gap_notice.gap) is not None:
+            yield cheaper_parts_point(gap.text)
+        if session.services.own_files.has_substitute_prices:
+            reason = Text("Your catalogue was not found, so this draft has example prices in place of yours.")
+            yield OpenPoint("prices", Text("Restore your catalogue"), (reason,))
         if problems := step_status.blocking_problems(session):
             yield OpenPoint("inputs", Text("Check the requirements"), problems)
         if reasons := self._tender_blockers():
