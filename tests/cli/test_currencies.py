@@ -39,7 +39,9 @@ def test_a_sent_offer_states_its_rate_and_keeps_it(run, capsys):
     catalogue = read_catalogue(Path("own.json"))
     included = " ".join(f"--set {part.id}.includes=all" for part in (*catalogue.platforms, *catalogue.switches))
     assert run(f"prices --rate EUR=0.8725 --rate-date 2026-11-20 {included}") == 0
-    assert run("quote p.json --out offer --send") == 0
+    assert run("quote p.json --out offer --send") == 2
+    assert "add --accept own-parts" in " ".join(capsys.readouterr().err.split())
+    assert run("quote p.json --out offer --send --accept own-parts") == 0
     sentence = "converted at 1 EUR = 0.8725 GBP, the rate of 20 November 2026"
     pages = PdfDocument(next(Path("offer").glob("*.pdf")))
     assert sentence in " ".join(" ".join(page.get_textpage().get_text_range() for page in pages).split())

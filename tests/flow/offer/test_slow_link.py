@@ -31,9 +31,12 @@ def test_a_link_that_is_fast_enough_raises_no_question():
     assert not link_questions(deal_of(12, backup__offsite="hosted", backup__offsite_mbps=1000))
 
 
-def test_the_terminal_warns_and_sends(tmp_path, capsys):
+def test_the_terminal_asks_the_same_question(tmp_path, capsys):
     path = tmp_path / "deal.rackwright"
     write_project(deal_of(12, backup__offsite="hosted", backup__offsite_mbps=3, offer__vendor="Haus").project, path)
-    assert main(["quote", str(path), "--send", "--formats", "csv", "--out", str(tmp_path / "out")]) == 0
-    assert capsys.readouterr().err.count("the link provides only 3 Mbit/s") == 1
+    command = ["quote", str(path), "--send", "--formats", "csv", "--out", str(tmp_path / "out")]
+    assert main(command) == 2
+    errors = capsys.readouterr().err
+    assert (errors.count("the link provides only 3 Mbit/s"), errors.count("--accept link")) == (1, 1)
+    assert main([*command, "--accept", "link"]) == 0
     assert len(read_project(path).revisions) == 1

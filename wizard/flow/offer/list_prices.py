@@ -114,7 +114,7 @@ def _have_one_rate(first: _TypedPrice, second: _TypedPrice) -> bool:
 
 
 def check_moved_list_prices(offer: Offer) -> Iterator[Remark]:
-    """Yield a note for each of those items. The window asks about them before it finalises a binding offer."""
+    """Yield a note for each of those items. They must be confirmed before a binding offer is finalised."""
     text = Text("{item}: offered at {was:money}, but the list price is now {now:money}.")
     asks = offer.mode != "indication"
     for line, typed_net, listed_net in moved_list_prices(offer):

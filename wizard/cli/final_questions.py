@@ -1,0 +1,69 @@
+"""Ask what the window asks before it finalises an offer or a bid, and take the answers of ``--accept``."""
+
+from __future__ import annotations
+
+import argparse
+from collections.abc import Iterator
+from typing import Final
+
+from wizard.flow.configurator.keeping import after_commercial_edit
+from wizard.flow.offer.confirmation import confirm_prices, price_question
+from wizard.flow.offer.list_prices import keep_typed_prices
+from wizard.flow.offer.open_points import (
+    OpenPoint,
+    Question,
+    cheaper_parts_point,
+    open_points,
+    with_link_upgrade_accepted,
+    with_servers_confirmed,
+)
+from wizard.flow.offer.subscription_list import has_ended_subscriptions, subscription_warnings
+from wizard.flow.scenarios.price_gaps import undecided_price_gap
+from wizard.model.inputs.project import Project
+from wizard.model.results.change_pricing import SizeFunction
+from wizard.model.sales.offer import Offer
+from wizard.model.values.text import Language, Text
+
+_HINTS: Final[dict[Question, Text]] = {
+    "prices": Text("If these prices hold, add --accept prices."),
+    "link": Text("If the link will be upgraded, add --accept link. Otherwise, change the backup."),
+    "servers": Text("If your supplier has confirmed this hardware, add --accept servers."),
+    "own-parts": Text("To offer only your own parts, add --accept own-parts. Otherwise, import prices for the others."),
+}
+
+
+def with_accepted(
+    project: Project, offer: Offer, size: SizeFunction, options: argparse.Namespace, language: Language
+) -> Project:
+    """Return the project with the answers of ``--accept`` for its internal offer. They change no amount."""
+    if not offer.draft:
+        return project
+    answered = project
+    if "prices" in options.accept:
+        answered = keep_typed_prices(answered, offer, options.on)
+        if price_question(offer) is not None:
+            answered = confirm_prices(answered, offer, options.on, keeps_estimates=True)
+    if "link" in options.accept:
+        answered = with_link_upgrade_accepted(answered, offer, language)
+    if "servers" in options.accept:
+        answered = with_servers_confirmed(answered, offer, language)
+    if "own-parts" in options.accept and (gap := undecided_price_gap(project, offer.assessment, size, options.on)):
+        answered = gap.declined_in(answered)
+    return after_commercial_edit(answered, project, offer.assessment)
+
+
+def describe_open_questions(project: Project, offer: Offer, size: SizeFunction) -> Iterator[Text]:
+    """Yield each open question on an internal offer, followed by the flag or the command that answers it."""
+    for point in _open_points(project, offer, size):
+        if point.question is None:
+            continue
+        yield from point.remarks
+        if point.question == "prices" and has_ended_subscriptions(offer):
+            yield from subscription_warnings(offer)
+        yield _HINTS[point.question]
+
+
+def _open_points(project: Project, offer: Offer, size: SizeFunction) -> Iterator[OpenPoint]:
+    yield from open_points(offer)
+    if offer.draft and (gap := undecided_price_gap(project, offer.assessment, size, offer.date)) is not None:
+        yield cheaper_parts_point(gap.text)
