@@ -26,6 +26,6 @@ _CHARACTERS = st.one_of(
 @given(st.text(_CHARACTERS, min_size=1, max_size=300))
 def test_any_name_produces_readable_documents(name: str) -> None:
     offer = sample.offer(name, groups=2)
-    with pikepdf.open(io.BytesIO(pdf(offer, ENGLISH))) as file:
+    with pikepdf.open(io.BytesIO(pdf(offer, ENGLISH, edition="complete"))) as file:
         assert file.open_metadata()["pdfaid:part"] == "2"
     assert openpyxl.load_workbook(io.BytesIO(workbook(offer, ENGLISH))).sheetnames[0] == "Summary"

@@ -28,7 +28,7 @@ def test_sums_of_an_example_are_in_both_documents(path: Path, code: str) -> None
     project, assessment = assess_example(path)
     offer = make_offer(project, assessment, on=DAY)
     locale = language(code)
-    text = pdf_text(pdf(offer, locale, project_attachment(offer, locale)))
+    text = pdf_text(pdf(offer, locale, project_attachment(offer, locale), edition="complete"))
     sums = [offer.once_net, offer.per_year_net, offer.total_net]
     if offer.states_tax:
         sums += (offer.vat.vat, offer.vat.gross)
@@ -60,7 +60,7 @@ def test_backup_chapter_covers_copy_rule_offsite_link_and_tape(code: str) -> Non
     backup = {"offsite": "one-way", "offsite_mbps": 100, "tape": True, "removable": True, "s3": True, "domains": 2}
     project = Project.model_validate({**base_project.model_dump(mode="json"), "backup": backup, "mail_gateways": 2})
     offer = make_offer(project, bundled_sizer().size(project, DAY), on=DAY)
-    text = " ".join(pdf_text(pdf(offer, language(code))).split())
+    text = " ".join(pdf_text(pdf(offer, language(code), edition="complete")).split())
     sheet = workbook_cells(workbook(offer, language(code)))[{"en": "Backup", "de": "Datensicherung"}[code]].values()
     labels = {"en": ("Copies an attacker cannot delete", "Tape sets", "Initial copy over the specified")}
     labels["de"] = (

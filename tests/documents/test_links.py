@@ -133,7 +133,7 @@ def test_links_are_written_to_the_pdf(code: str) -> None:
     figure_links = sum(link in document_anchors(document) for *_, link in document_figures(document))
     headings = sum(isinstance(block, Heading) for block in document.blocks)
     rules = sum(len(block.rules) for block in document.blocks if isinstance(block, Derivation))
-    with pikepdf.open(io.BytesIO(pdf(detailed_offer(path), language(code)))) as file:
+    with pikepdf.open(io.BytesIO(pdf(detailed_offer(path), language(code), edition="complete"))) as file:
         pages = {page.obj.objgen for page in file.pages}
         targets = [link.Dest[0].objgen for page in file.pages for link in page.get("/Annots", []) if "/Dest" in link]
     assert set(targets) <= pages

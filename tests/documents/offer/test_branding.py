@@ -37,7 +37,7 @@ def logo_file(image_format: str = "PNG", size: tuple[int, int] = (300, 80), mode
 @pytest.mark.parametrize("code", ["en", "de"])
 def test_the_example_fills_letter_and_terms(code: str) -> None:
     brand = read_brand(asset_folder(AssetKind.TEMPLATES) / "brand")
-    text = pdf_text(pdf(sample.offer(), language(code), brand=brand))
+    text = pdf_text(pdf(sample.offer(), language(code), brand=brand, edition="complete"))
     assert {"en": "Thank you for your enquiry", "de": "vielen Dank für Ihre Anfrage"}[code] in text
     assert {"en": "Payable within 30 days", "de": "Zahlbar innerhalb von 30 Tagen"}[code] in text
     assert "Example Systems Ltd" in text
@@ -52,7 +52,7 @@ def test_colours_logo_and_fonts_are_in_the_file() -> None:
         regular=BrandFile("Company.ttf", (FONTS / "Inter-Medium.ttf").read_bytes()),
         semibold=BrandFile("Company-Bold.ttf", (FONTS / "Inter-Bold.ttf").read_bytes()),
     )
-    with pikepdf.open(io.BytesIO(pdf(sample.offer(), ENGLISH, brand=brand))) as file:
+    with pikepdf.open(io.BytesIO(pdf(sample.offer(), ENGLISH, brand=brand, edition="complete"))) as file:
         names = {
             str(obj["/BaseFont"])
             for obj in file.objects
@@ -65,13 +65,15 @@ def test_colours_logo_and_fonts_are_in_the_file() -> None:
 
 @pytest.mark.slow
 def test_without_a_branding_nothing_changes() -> None:
-    assert pdf(sample.offer(), ENGLISH, brand=Brand()) == pdf(sample.offer(), ENGLISH)
+    assert pdf(sample.offer(), ENGLISH, brand=Brand(), edition="complete") == pdf(
+        sample.offer(), ENGLISH, edition="complete"
+    )
 
 
 @pytest.mark.slow
 def test_bid_omits_the_partner_terms() -> None:
     brand = read_brand(asset_folder(AssetKind.TEMPLATES) / "brand")
-    text = pdf_text(pdf(replace(sample.offer(), mode="tender"), ENGLISH, brand=brand))
+    text = pdf_text(pdf(replace(sample.offer(), mode="tender"), ENGLISH, brand=brand, edition="complete"))
     assert "Payable within 30 days" not in text
 
 
@@ -93,20 +95,20 @@ def test_bid_omits_the_partner_terms() -> None:
 )
 def test_invalid_template_is_reported(words: str, said: str) -> None:
     with pytest.raises(BrandError, match=said):
-        pdf(sample.offer(), ENGLISH, brand=brand_with_letter(words))
+        pdf(sample.offer(), ENGLISH, brand=brand_with_letter(words), edition="complete")
 
 
 def test_non_utf8_template_is_rejected() -> None:
     brand = Brand(texts={("en", "letter"): BrandFile("letter.txt", b"\xff\xfe")})
     with pytest.raises(BrandError, match="not UTF-8"):
-        pdf(sample.offer(), ENGLISH, brand=brand)
+        pdf(sample.offer(), ENGLISH, brand=brand, edition="complete")
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", sample.HOSTILE.values(), ids=sample.HOSTILE)
 def test_hostile_name_is_treated_as_plain_text(name: str) -> None:
     assert "Dear" in pdf_text(
-        pdf(sample.offer(name), ENGLISH, brand=brand_with_letter("Dear {{ customer }} {{ title }}"))
+        pdf(sample.offer(name), ENGLISH, brand=brand_with_letter("Dear {{ customer }} {{ title }}"), edition="complete")
     )
 
 
@@ -131,7 +133,7 @@ def test_hostile_name_is_treated_as_plain_text(name: str) -> None:
 )
 def test_invalid_colour_logo_or_font_is_reported(brand: Brand, said: str) -> None:
     with pytest.raises(BrandError, match=said):
-        pdf(sample.offer(), ENGLISH, brand=brand)
+        pdf(sample.offer(), ENGLISH, brand=brand, edition="complete")
 
 
 @pytest.mark.parametrize(
@@ -172,7 +174,9 @@ def test_every_problem_is_reported_with_its_field_and_line() -> None:
 
 @pytest.mark.slow
 def test_brand_text_colours_are_used() -> None:
-    with pikepdf.open(io.BytesIO(pdf(sample.offer(), ENGLISH, brand=Brand(ink="#102030", quiet="#405060")))) as file:
+    with pikepdf.open(
+        io.BytesIO(pdf(sample.offer(), ENGLISH, brand=Brand(ink="#102030", quiet="#405060"), edition="complete"))
+    ) as file:
         drawn = b"".join(page.Contents.read_bytes() for page in file.pages)
     assert b".062745 .12549 .188235 rg" in drawn
     assert b".25098 .313725 .376471 rg" in drawn

@@ -30,7 +30,7 @@ def offer_with_contact(contact: VendorContact, vendor: str = "Systemhaus Muster"
 def test_contact_appears_on_the_cover_and_in_the_summary(code: str, title: str) -> None:
     offer = offer_with_contact(ERIKA)
     contact_line = "Erika Beispiel · +43 1 234 56 · erika@example.org"
-    text = pdf_text(pdf(offer, language(code)))
+    text = pdf_text(pdf(offer, language(code), edition="complete"))
     assert f"Systemhaus Muster {contact_line}" in text
     summary = next(iter(workbook_cells(workbook(offer, language(code))).values()))
     assert {title, contact_line} <= set(summary.values())
@@ -45,7 +45,7 @@ def test_empty_contact_fields_are_omitted():
 def test_templates_can_use_the_contact_fields() -> None:
     template = b"Ask {{ vendor_contact }}, {{ vendor_phone }} or {{ vendor_email }}."
     brand = Brand(texts={("en", "letter"): BrandFile("letter.txt", template)})
-    text = pdf_text(pdf(offer_with_contact(ERIKA), language("en"), brand=brand))
+    text = pdf_text(pdf(offer_with_contact(ERIKA), language("en"), brand=brand, edition="complete"))
     assert "Ask Erika Beispiel, +43 1 234 56 or erika@example.org." in text
 
 

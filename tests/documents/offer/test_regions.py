@@ -41,7 +41,7 @@ def test_offer_follows_the_conventions_of_the_country(
     code: str, country: str, money: str, words: tuple[str, ...]
 ) -> None:
     offer = offer_for_country(country)
-    text = pdf_text(pdf(offer, regional(offer, language(code)))).replace("\u00a0", " ")
+    text = pdf_text(pdf(offer, regional(offer, language(code)), edition="complete")).replace("\u00a0", " ")
     assert [phrase for phrase in (money, *words) if phrase not in text] == []
     # Regional spelling rules do not apply to names.
     assert "Straßenbau Groß" in text

@@ -181,7 +181,7 @@ def test_right_to_left_text_is_read_in_logical_order(name: str) -> None:
 @pytest.mark.slow
 def test_letterhead_is_read_first() -> None:
     brand = Brand(letterhead=("Muster IT GmbH · Ring 1 · Wien", "Telefon +43 1 234"))
-    lines = screen_reader_lines(pdf(sample.offer(), language("de"), brand=brand))
+    lines = screen_reader_lines(pdf(sample.offer(), language("de"), brand=brand, edition="complete"))
     assert lines[:2] == [f"/P {line}" for line in brand.letterhead]
 
 

@@ -31,7 +31,7 @@ def run_pdfsig(content: bytes, path: Path) -> str:
 
 @pytest.mark.slow
 def test_pdfsig_validates_the_signature(certificate: SigningCertificate, tmp_path: Path) -> None:  # noqa: F811
-    content = sign_pdf(pdf(sample.offer(), ENGLISH, _ATTACHMENT), certificate)
+    content = sign_pdf(pdf(sample.offer(), ENGLISH, _ATTACHMENT, edition="complete"), certificate)
     report = run_pdfsig(content, tmp_path / "signed.pdf")
     assert "Signature is Valid" in report
     assert "Total document signed" in report
@@ -42,7 +42,7 @@ def test_pdfsig_validates_the_signature(certificate: SigningCertificate, tmp_pat
 
 @pytest.mark.slow
 def test_changed_byte_invalidates_the_signature(certificate: SigningCertificate, tmp_path: Path) -> None:  # noqa: F811
-    content = sign_pdf(pdf(sample.offer(), ENGLISH), certificate)
+    content = sign_pdf(pdf(sample.offer(), ENGLISH, edition="complete"), certificate)
     offset = content.index(b"/Producer") if b"/Producer" in content else len(content) // 3
     broken = content[:offset] + bytes([content[offset] ^ 1]) + content[offset + 1 :]
     assert "Signature is Valid" not in run_pdfsig(broken, tmp_path / "broken.pdf")
@@ -51,7 +51,7 @@ def test_changed_byte_invalidates_the_signature(certificate: SigningCertificate,
 @pytest.mark.slow
 def test_signed_pdf_still_conforms(certificate: SigningCertificate, tmp_path: Path, faults: PdfValidator) -> None:  # noqa: F811
     path = tmp_path / "signed.pdf"
-    path.write_bytes(sign_pdf(pdf(sample.offer(), ENGLISH, _ATTACHMENT), certificate))
+    path.write_bytes(sign_pdf(pdf(sample.offer(), ENGLISH, _ATTACHMENT, edition="complete"), certificate))
     assert faults(path, "3a") == []
     assert faults(path, "ua1") == []
 
@@ -69,4 +69,4 @@ def test_unreadable_certificate_is_reported(
 ) -> None:
     bad = SigningCertificate("own.p12", certificate.content if content is None else content, phrase)
     with pytest.raises(FileFault, match="cannot be opened"):
-        sign_pdf(pdf(sample.offer(), ENGLISH), bad)
+        sign_pdf(pdf(sample.offer(), ENGLISH, edition="complete"), bad)

@@ -64,7 +64,7 @@ def load_tagged_pdf(name: str, code: str) -> TaggedPdf:
     offer = sample.offer()
     if name != "sample":
         offer = make_offer(*assess_example(next(path for path in EXAMPLES if path.stem == name)), on=DAY)
-    return TaggedPdf(pdf(offer, language(code), project_attachment(offer, language(code))))
+    return TaggedPdf(pdf(offer, language(code), project_attachment(offer, language(code)), edition="complete"))
 
 
 NAMES = ("sample", "branch-shop", "san-reuse", "small-company-ha", "two-sites", "vmware-replacement")

@@ -11,7 +11,7 @@ from tests.support.days import DAY
 from tests.support.documents import sample
 from wizard.flow.export_options import FileKind
 from wizard.flow.offers import make_offer
-from wizard.flow.quoting import write_files
+from wizard.flow.quoting import Paper, write_files
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.sales.offer import Offer
 from wizard.model.values.text import ENGLISH
@@ -42,7 +42,7 @@ def folder_contents(folder: Path) -> dict[str, bytes]:
 
 @pytest.fixture(scope="module")
 def names(tmp_path_factory: pytest.TempPathFactory) -> list[str]:
-    paths = write_files(sample.offer(), tmp_path_factory.mktemp("sent"), ENGLISH, KINDS)
+    paths = write_files(sample.offer(), tmp_path_factory.mktemp("sent"), ENGLISH, KINDS, paper=Paper("complete"))
     return [path.name for path in paths]
 
 
@@ -57,7 +57,7 @@ def test_cancelling_at_any_percentage_leaves_the_folder_unchanged(names: list[st
             raise ExportCancelledError
 
     with pytest.raises(ExportCancelledError):
-        write_files(sample.offer(), tmp_path, ENGLISH, KINDS, on_progress)
+        write_files(sample.offer(), tmp_path, ENGLISH, KINDS, on_progress, paper=Paper("complete"))
     assert folder_contents(tmp_path) == original
 
 
@@ -66,7 +66,12 @@ def test_progress_callback_is_called_frequently(tmp_path: Path) -> None:
     samples: list[tuple[int, int]] = []
     with LineCounter() as work:
         write_files(
-            sample.offer(), tmp_path, ENGLISH, ("pdf", "xlsx"), lambda percent: samples.append((work.lines, percent))
+            sample.offer(),
+            tmp_path,
+            ENGLISH,
+            ("pdf", "xlsx"),
+            lambda percent: samples.append((work.lines, percent)),
+            paper=Paper("complete"),
         )
     total_work = samples[-1][0]
     assert max(later[0] - earlier[0] for earlier, later in pairwise(samples)) < MAX_WORK_SHARE * total_work
@@ -89,7 +94,7 @@ def test_another_thread_can_cancel_while_pages_are_drawn(long_offer: Offer, tmp_
 
     def write_pdf() -> None:
         with pytest.raises(ExportCancelledError):
-            write_files(long_offer, tmp_path, ENGLISH, ("pdf",), on_progress)
+            write_files(long_offer, tmp_path, ENGLISH, ("pdf",), on_progress, paper=Paper("complete"))
 
     worker = threading.Thread(target=write_pdf)
     worker.start()

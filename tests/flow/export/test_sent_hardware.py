@@ -26,7 +26,7 @@ from wizard.flow.export.preparing import build_full_offer
 from wizard.flow.export.revisions import freeze_revision
 from wizard.flow.offer.position_edits import change_position, change_terms, reset_position
 from wizard.flow.offer.revision_labels import with_next_revision
-from wizard.flow.quoting import file_content
+from wizard.flow.quoting import Paper, file_content
 from wizard.flow.sizing import Sizer
 from wizard.handover.sold_design import find_sold_offer
 from wizard.model.inputs.project import Project
@@ -162,7 +162,7 @@ def test_older_revision_that_cannot_be_rebuilt_keeps_its_positions_and_says_so()
     assert (offer.revision, offer.total_net) == ("A", project.revisions[0].total_net)
     assert len(offer.lines) == len(project.revisions[0].positions)
     assert "cannot be rebuilt from its items" in str(offer.design.findings[0].text)
-    assert file_content(offer, "pdf", ENGLISH).startswith(b"%PDF")
+    assert file_content(offer, "pdf", ENGLISH, paper=Paper("complete")).startswith(b"%PDF")
     assert not re.search("servers are retained|existing backup|not include backup", str(offer_document(offer, ENGLISH)))
     with pytest.raises(InputFault, match="cannot be rebuilt"):
         find_sold_offer(project, SIZER, LATER)

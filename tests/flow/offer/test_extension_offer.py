@@ -19,7 +19,7 @@ from wizard.flow.export.revisions import freeze_revision
 from wizard.flow.export_options import FILE_KINDS
 from wizard.flow.offer import position_edits
 from wizard.flow.offers import make_offer
-from wizard.flow.quoting import file_content
+from wizard.flow.quoting import Paper, file_content
 from wizard.flow.sizing import Sizer, bundled_sizer
 from wizard.model.values.faults import InputFault
 from wizard.model.values.text import ENGLISH
@@ -41,7 +41,7 @@ def chapter_anchors(offer):
 @pytest.mark.parametrize("case", CASES)
 def test_every_file_is_written_at_the_price_of_the_extension(case, view):
     offer = build_offer_for(CASES[case], view=view)
-    files = {kind: file_content(offer, kind, ENGLISH) for kind in FILE_KINDS}
+    files = {kind: file_content(offer, kind, ENGLISH, paper=Paper("complete")) for kind in FILE_KINDS}
     assert Decimal(json.loads(files["json"])["total_net"]) == offer.extension.price.total_net
     assert "topologies" not in chapter_anchors(offer)
     assert "Self-assessment" in offer_document(offer, ENGLISH, edition="self-assessment").title
@@ -77,7 +77,9 @@ def test_price_on_request_blocks_a_binding_offer_until_entered():
     (line,) = (line for line in offer.lines if line.on_request)
     assert [remark.level for remark in offer.remarks if remark.key == line.key] == ["blocker", "note"], "price, number"
     for kind in set(FILE_KINDS) - {"svg", "png"}:
-        assert "on request" in " ".join(extract_all_texts(kind, file_content(offer, kind, ENGLISH)))
+        assert "on request" in " ".join(
+            extract_all_texts(kind, file_content(offer, kind, ENGLISH, paper=Paper("complete")))
+        )
     priced_offer = build_offer_for(position_edits.change_position(project, line, unit_net=Decimal(100), number="EX-1"))
     assert priced_offer.total_net == offer.total_net + 100 * line.quantity
     assert priced_offer.lacking is None
@@ -140,7 +142,7 @@ def test_recalculated_workbook_matches_the_offer(guests, tmp_path):
     offer = build_offer_for(
         extension_project(guests, offer={"costs": {"kept_support_net": "900.00", "rise_percent": 3}}), view="internal"
     )
-    content = file_content(offer, "xlsx", ENGLISH)
+    content = file_content(offer, "xlsx", ENGLISH, paper=Paper("complete"))
     stored, recomputed = (
         openpyxl.load_workbook(io.BytesIO(data), data_only=True)
         for data in (content, recalculate_workbook(content, tmp_path))

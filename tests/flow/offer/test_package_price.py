@@ -79,7 +79,7 @@ def test_the_vendor_keeps_the_prices_and_the_costs_stay_the_same(tmp_path):
     assert not apply_package_price(replace(offer, view="internal")).packaged
     assert all(position.unit_net for position in offer.project.revisions[-1].positions)
     assert apply_package_price(offer).costs.total == offer.costs.total
-    content = file_content(offer, "xlsx", ENGLISH)
+    content = file_content(offer, "xlsx", ENGLISH, paper=Paper("complete"))
     sheet = "Cost over the years"
     stored = workbook_cells(content)[sheet]
     recomputed = workbook_cells(recalculate_workbook(content, tmp_path))[sheet]

@@ -25,7 +25,7 @@ from wizard.flow.export.preparing import build_full_offer
 from wizard.flow.offer import position_edits
 from wizard.flow.offers import make_offer
 from wizard.flow.project.opening import open_project
-from wizard.flow.quoting import file_content
+from wizard.flow.quoting import Paper, file_content
 from wizard.model.results.line_keys import line_keys
 from wizard.persistence.languages import language
 from wizard.persistence.projects import project_text
@@ -155,8 +155,12 @@ def test_every_file_is_identical_for_both_price_lists(code):
     layout = ("all\n" + " ".join(f"{{{name}}}" for name in LAYOUT_FIELDS)).encode()
     assert lines_csv(high_cost, locale, layout) == lines_csv(low_cost, locale, layout)
     for kind in ("csv", "json"):
-        assert file_content(high_cost, kind, locale) == file_content(low_cost, kind, locale)
-    assert zip_members(file_content(high_cost, "xlsx", locale)) == zip_members(file_content(low_cost, "xlsx", locale))
+        assert file_content(high_cost, kind, locale, paper=Paper("complete")) == file_content(
+            low_cost, kind, locale, paper=Paper("complete")
+        )
+    assert zip_members(file_content(high_cost, "xlsx", locale, paper=Paper("complete"))) == zip_members(
+        file_content(low_cost, "xlsx", locale, paper=Paper("complete"))
+    )
 
 
 def zip_members(content):

@@ -10,6 +10,7 @@ from tests.support.days import DAY
 from wizard import cli
 from wizard.documents.pdf.attachment import PROJECT_FILE_NAME
 from wizard.flow.export.preparing import build_full_offer
+from wizard.flow.offer.position_edits import change_terms
 from wizard.flow.project.opening import open_project
 from wizard.flow.quoting import write_quote
 from wizard.flow.sizing import bundled_sizer
@@ -22,7 +23,7 @@ SHOP = Path("tests/data/deals/branch-shop.json")
 
 @pytest.fixture(scope="module")
 def offer():
-    project = read_project(SHOP)
+    project = change_terms(read_project(SHOP), show_budget=True)
     sizer = bundled_sizer()
     return build_full_offer(project, sizer.size(project, DAY), sizer.size, on=DAY)
 
@@ -34,7 +35,7 @@ def offered(offer, tmp_path):
 
 @pytest.mark.slow
 def test_offer_pdf_opens_as_its_project(offer, offered):
-    assert open_project(offered) == offer.project == read_project(SHOP)
+    assert open_project(offered) == offer.project == change_terms(read_project(SHOP), show_budget=True)
 
 
 @pytest.mark.slow
@@ -44,7 +45,7 @@ def test_pdf_is_recognised_regardless_of_its_extension(offer, offered):
 
 @pytest.mark.slow
 def test_quote_command_reproduces_the_pdf_from_itself(offered, tmp_path, capfdbinary):
-    options = ["--out", str(tmp_path / "again"), "--on", "2026-11-22", "--language", "en", "--document", "complete"]
+    options = ["--out", str(tmp_path / "again"), "--on", "2026-11-22", "--language", "en"]
     assert cli.main(["quote", str(offered), *options]) == 0
     reproduced = next((tmp_path / "again").glob("*.pdf"))
     assert reproduced.read_bytes() == offered.read_bytes()

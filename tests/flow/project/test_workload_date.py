@@ -13,7 +13,7 @@ from wizard.flow.export.answer_changes import describe_project_changes
 from wizard.flow.export.copies import copy_for_new_customer
 from wizard.flow.export.revisions import freeze_revision
 from wizard.flow.project.answers import with_answer
-from wizard.flow.quoting import file_content
+from wizard.flow.quoting import Paper, file_content
 from wizard.model.values.text import ENGLISH
 from wizard.persistence.projects import read_project
 
@@ -40,7 +40,7 @@ def test_runway_that_has_ended_is_stated_in_the_past():
     assert str(SIZER.size(dated, until, offered_only=True).existing.answer).startswith("Yes, until")
     assert str(SIZER.size(dated, date(until.year + 1, 1, 1), offered_only=True).existing.answer).startswith("No longer")
     offer = offer_on(PROJECT.with_workload_date(date(2010, 1, 1)), DAY)
-    text = " ".join(pdf_text(file_content(offer, "pdf", ENGLISH)).split())
+    text = " ".join(pdf_text(file_content(offer, "pdf", ENGLISH, paper=Paper("complete"))).split())
     assert "Already exhausted at the planned growth" in text
     assert "capacity is sufficient until" not in text
 

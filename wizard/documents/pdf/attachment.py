@@ -71,6 +71,15 @@ def embedded_project(content: bytes) -> bytes:
         raise FileFault.inside(DAMAGED_PDF) from error
 
 
+def has_project(content: bytes) -> bool:
+    """Return whether a PDF has a project that can be opened."""
+    try:
+        embedded_project(content)
+    except FileFault:
+        return False
+    return True
+
+
 def _find_project(file: pikepdf.Pdf) -> bytes:
     for spec in list(file.Root.get("/AF", ()))[:_MAX_ATTACHMENTS]:
         if isinstance(spec, pikepdf.Dictionary) and str(spec.get("/UF", "")) == PROJECT_FILE_NAME:

@@ -45,7 +45,7 @@ def pdf(
     offer: Offer,
     language: Language,
     attachment: Attachment | None = None,
-    edition: Edition = "complete",
+    edition: Edition = "offer",
     brand: Brand | None = None,
     tell: ProgressCallback | None = None,
     chapters: frozenset[str] | None = None,

@@ -199,7 +199,9 @@ class FileOptions(QWidget):
         self.chapters_section.setVisible(has_chapter_choice(edition) and not why_only_formats)
         self._show_chapters(chapters, is_annex=edition == "annex")
         self.advanced_section.setVisible(not is_request and not why_only_formats)
-        self.attach_combo.setCurrentIndex(self.attach_combo.findData(order.attaches(mode)))
+        is_bid = mode == "tender"
+        self.attach_combo.setCurrentIndex(self.attach_combo.findData(order.attach and not is_bid))
+        self.attach_combo.setEnabled(not is_bid)
         self._show_csv_layouts()
         self._csv_layout_field.setVisible(has_priced_files(edition))
         set_checked_silently(self.explore_checkbox, order.explore)
