@@ -1,0 +1,188 @@
+"""Who may see which private value of a project, and a deal that has a marked value in each of those fields."""
+
+import re
+from decimal import Decimal
+from functools import cache
+from tempfile import TemporaryDirectory
+from typing import NamedTuple, get_args
+
+from pydantic import BaseModel
+
+from tests.support.commands import run_command
+from tests.support.days import DAY
+from tests.support.deals import Deal
+from tests.support.flow.secrets import amount_spellings, extract_all_texts
+from tests.support.paths import ROOT
+from wizard.flow.offer.position_edits import change_group, change_position
+from wizard.flow.prices.price_list_import import with_prices
+from wizard.flow.sizing import Sizer
+from wizard.model.inputs.project import Project
+from wizard.model.parts.catalogue import Price
+from wizard.persistence.catalogues import bundled_catalogue
+from wizard.persistence.project_changes import change_project
+from wizard.persistence.projects import read_project
+from wizard.persistence.rulebook import bundled_rulebook
+
+SELLER = "the seller's internal costing"
+CUSTOMER = "the customer's documents"
+EMBEDDED = "the project inside a PDF, which travels wherever that is forwarded"
+REPORT = "the self-assessment, which its author hands to a partner"
+BUYER = "a bid"
+SUPPLIER = "the request for a quote"
+INSTALLER = "the handover"
+COPY = "the pseudonymised project, which must give the same design"
+
+COST = Decimal("611.83")
+MARGIN = Decimal("17.31")
+BUDGET = Decimal(187_654)
+EARLIER_BUDGET = Decimal(176_543)
+
+
+class PrivateValue(NamedTuple):
+    marks: set[str]
+    readers: set[str]
+    fields: str
+
+
+def _whole_spellings(amount):
+    return {f"{amount}", f"{amount:,}", f"{amount:,}".replace(",", ".")}
+
+
+PRIVATE_VALUES = {
+    "cost": PrivateValue(
+        amount_spellings(COST),
+        {SELLER},
+        "Price.purchase_net PositionTerms.purchase_net ServerPrice.purchase_net ServerPrice.known_cost_net "
+        "PricedPart.purchase_net",
+    ),
+    "margin": PrivateValue(
+        amount_spellings(MARGIN),
+        {SELLER},
+        "Pricing.markup_percent Pricing.margin_percent OfferTerms.usual_margin_percent "
+        "OfferTerms.margin_floor_percent ServerPrice.confirmed_margin_percent",
+    ),
+    "supplier": PrivateValue(
+        {"MarkedSupplier"}, {SELLER}, "Price.source PositionTerms.price_source PositionTerms.supplier_remark"
+    ),
+    "budget": PrivateValue(_whole_spellings(BUDGET), {SELLER, REPORT, COPY}, "Budget.net Concessions.net"),
+    "earlier budget": PrivateValue(_whole_spellings(EARLIER_BUDGET), {SELLER}, "Budget.net Concessions.net"),
+    "comment": PrivateValue(
+        {"MarkedComment"},
+        {SELLER},
+        "OfferTerms.margin_reason OfferTerms.validity_reason CustomerAnswers.remarks DoubtfulAnswer.words",
+    ),
+    "tender answer": PrivateValue(
+        {"MarkedAnswer"},
+        {SELLER, BUYER},
+        "TenderAnswer.comment TenderAnswer.value TenderAnswer.evidence TenderSection.headings ScheduleEntry.text",
+    ),
+    "answer to another tender": PrivateValue({"MarkedOtherTender"}, {SELLER}, "TenderAnswer.requirement"),
+    "VM name": PrivateValue({"erp02"}, {SELLER, CUSTOMER, INSTALLER}, "SourceVm.name"),
+    "host name": PrivateValue({"marked-node"}, {SELLER, INSTALLER}, "Project.handover"),
+}
+"""The fields of a project that are not listed here are in ``tests/data/public_fields.txt``."""
+REQUIREMENT = "ISO 27001"
+
+
+def field_name(record, name):
+    """Return a field's name with the class that declares it."""
+    owner = next(base for base in reversed(record.__mro__) if name in vars(base).get("__annotations__", {}))
+    return f"{owner.__name__}.{name}"
+
+
+def project_fields():
+    """Return every field in which a project stores an input, and those of a price. Hardware is in every bill."""
+    fields = set()
+    seen = set()
+    pending = [Project, Price]
+    while pending:
+        annotation = pending.pop()
+        pending += get_args(annotation)
+        is_record = isinstance(annotation, type) and issubclass(annotation, BaseModel)
+        if is_record and annotation not in seen and (annotation is Price or ".inputs." in annotation.__module__):
+            seen.add(annotation)
+            fields |= {field_name(annotation, name) for name in annotation.model_fields}
+            pending += (field.annotation for field in annotation.model_fields.values())
+    return fields
+
+
+def marks_in(texts):
+    """Return the private values whose mark is in some texts."""
+    found = set()
+    for name, private in PRIVATE_VALUES.items():
+        for mark in private.marks:
+            pattern = re.compile(rf"(?<![\d.]){re.escape(mark)}(?!\d)")
+            if any(mark in text and pattern.search(text) for text in texts):
+                found.add(name)
+    return found
+
+
+def marks_in_file(path):
+    """Return the private values anywhere in a file, with its attachments and hidden sheets."""
+    return marks_in(extract_all_texts(path.name, path.read_bytes()))
+
+
+@cache
+def marked_sizer():
+    catalogue = bundled_catalogue()
+    marks = {"purchase_net": COST, "source": "MarkedSupplier"}
+    prices = {
+        part.id: part.price.model_copy(update=marks | {"list_net": part.price.net}) for part in catalogue.parts.values()
+    }
+    return Sizer(with_prices(catalogue, prices, "Autumn prices"), bundled_rulebook())
+
+
+@cache
+def marked_project():
+    """Return the draft of revision B of an imported estate. Revision A had another budget."""
+    with TemporaryDirectory() as folder:
+        path = f"{folder}/imported.rackwright"
+        run_command("import", ROOT / "templates/samples/sample-rvtools.xlsx", "--accept-plan", "--out", path)
+        project = change_project(read_project(path), _MARKED_ANSWERS)
+    deal = Deal(project, marked_sizer()).type_server_price(21_000)
+    sources = {"price_source": "MarkedSupplier", "supplier_remark": "MarkedSupplier"}
+    switch = next(line for line in deal.offer.lines if line.group == "network")
+    deal.apply(change_position(deal.project, switch, purchase_net=COST, markup_percent=MARGIN, **sources))
+    deal.apply(change_group(deal.project, "backup", margin_percent=MARGIN))
+    (price,) = deal.project.offer.server_prices
+    marked_price = price.model_copy(
+        update={
+            "purchase_net": COST,
+            "known_cost_net": COST,
+            "confirmed_margin_percent": MARGIN,
+            "contents": tuple(part.model_copy(update={"purchase_net": COST}) for part in price.contents),
+        }
+    )
+    deal.terms(server_prices=(marked_price,)).answer({"budget.net": EARLIER_BUDGET}).send()
+    return deal.answer({"budget.net": BUDGET}).terms(discount_percent=Decimal(2)).project
+
+
+_MARKED_ANSWERS = {
+    "customer.name": "Imaginary Instruments Ltd",
+    "offer.vendor": "Example Systems Ltd",
+    "offer.usual_margin_percent": MARGIN,
+    "offer.margin_floor_percent": MARGIN,
+    "offer.margin_reason": "MarkedComment",
+    "offer.validity_reason": "MarkedComment",
+    "offer.binding_until": DAY.replace(year=DAY.year + 1),
+    "offer.positions": [
+        {"id": "own-1", "text": "Firewall", "quantity": 1, "purchase_net": COST, "margin_percent": MARGIN}
+    ],
+    "customer_answers": {
+        "source": "questionnaire",
+        "remarks": "MarkedComment",
+        "doubts": [{"question": "budget", "kind": "not-understood", "words": "MarkedComment"}],
+    },
+    "tender": [
+        {
+            "row": 1,
+            "requirement": REQUIREMENT,
+            "status": "fulfilled",
+            **dict.fromkeys(("comment", "value", "evidence"), "MarkedAnswer"),
+        },
+        {"row": 9, "requirement": "MarkedOtherTender", "status": "not", "comment": "MarkedOtherTender"},
+    ],
+    "tender_sections": [{"headings": ["MarkedAnswer"], "machine": "node"}],
+    "tender_schedule": {"entries": [{"sheet": "Prices", "row": 2, "number": "1", "text": "MarkedAnswer"}]},
+    "handover": {"node-1.name": "marked-node"},
+}
