@@ -9,9 +9,9 @@ import pytest
 
 from tests.support.engine.projects import make_context, make_project
 from wizard.engine.calculation.formula import Formula
-from wizard.engine.network.port_speeds import io_load
+from wizard.engine.network.port_speeds import io_load, io_load_of, with_erasure_coding
 from wizard.engine.network.traffic import SITE_LOAD_FORMULA
-from wizard.engine.requirements.erasure import ALL_CODED
+from wizard.engine.requirements.erasure import ALL_CODED, CodedShare
 from wizard.engine.storage.ceph_rebuild import lost_bytes, site_recovery_rate
 from wizard.engine.topologies import SPEC_BY_TOPOLOGY
 from wizard.model.parts.erasure import Chunks
@@ -36,8 +36,11 @@ def counted_mix(pool, *column):
     return WRITES * counted(pool, "write 16 KiB", *column) + (1 - WRITES) * counted(pool, "read 16 KiB", *column)
 
 
-def calculated_mix(copies):
-    return io_load(1, WRITES, copies, nodes=1).value(RULES) * 10**9 / 8 / (16 * 1024)
+def calculated_mix(copies, chunks=None):
+    load = io_load(1, WRITES, copies, nodes=1)
+    if chunks is not None:
+        load = with_erasure_coding(load, Fraction(1), chunks, RULES)
+    return load.value(RULES) * 10**9 / 8 / (16 * 1024)
 
 
 @pytest.mark.parametrize(
@@ -47,9 +50,20 @@ def test_the_io_load_of_replicated_pools(pool, copies):
     assert -4 <= round(100 * (calculated_mix(copies) / counted_mix(pool) - 1)) <= 13
 
 
-@pytest.mark.parametrize("pool", ["ec22", "ec32", "ec42"])
-def test_erasure_coding_sends_more_than_is_calculated(pool):
-    assert 1.2 <= round(float(counted_mix(pool) / calculated_mix(3)), 1) <= 1.7
+@pytest.mark.parametrize(("pool", "chunks"), [("ec22", Chunks(2, 2)), ("ec32", Chunks(3, 2)), ("ec42", Chunks(4, 2))])
+def test_the_io_load_of_erasure_coded_pools(pool: str, chunks: Chunks) -> None:
+    assert -7 <= round(100 * (calculated_mix(3, chunks) / counted_mix(pool) - 1)) <= 1
+
+
+def test_a_clusters_load_counts_the_erasure_coded_share_of_its_operations() -> None:
+    context = make_context(make_project())
+    coded = CodedShare(data=Fraction(1), operations=Fraction(1, 4))
+    context = replace(context, demand=replace(context.demand, coded=coded, write_share=WRITES))
+    shape = SPEC_BY_TOPOLOGY[Topology.HCI_CEPH].build_shape(context, Topology.HCI_CEPH, 7)
+    replicated = io_load_of(shape, context).value(RULES)
+    mixed = io_load_of(replace(shape, erasure=Chunks(4, 2)), context).value(RULES)
+    # An operation moves 25.6 KiB with three replicas, and 34 KiB with 4+2.
+    assert mixed / replicated == Fraction(3, 4) + Fraction(1, 4) * 34 / Fraction("25.6")
 
 
 @pytest.mark.parametrize(

@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from dataclasses import replace
 from fractions import Fraction
+from math import gcd
 from operator import attrgetter
 from typing import Final, Literal, NamedTuple
 
@@ -18,6 +19,7 @@ from wizard.engine.requirements.context import Context
 from wizard.engine.requirements.design_standard import Limits, ceph_floor_reason
 from wizard.engine.storage.ceph_rebuild import link_recovery_rate, required_rebuild_rate
 from wizard.model.labels.part_kinds import SAS_LANES
+from wizard.model.parts.erasure import Chunks
 from wizard.model.values.rulebook import Rulebook
 from wizard.model.values.text import Text
 from wizard.model.values.units import BITS_PER_BYTE, GB, MB, ceil_exact, rounded_up_to_tenths
@@ -26,6 +28,11 @@ CEPH_NETWORK = "ceph"
 VM_NETWORK = "production"
 
 _IO_LOAD = Formula("iops * (1 + write_share * (copies - 1)) * io * bits / gb / nodes")
+_CODED_IO_LOAD = Formula(
+    "iops * ((1 - coded) * (1 + write_share * (copies - 1)) * io"
+    " + coded * (io + (data - 1 + write_share * (chunks - 1)) * (io + data * unit - aligned) / data))"
+    " * bits / gb / nodes"
+)
 _VM_LOAD = Formula("traffic * mega / giga / nodes")
 _USUAL_SPEED_RULES: Final = (
     "network.corosync_gbps",
@@ -122,7 +129,42 @@ def vm_load(mbps: int, nodes: int) -> BoundFormula:
 def io_load_of(shape: Shape, context: Context) -> BoundFormula:
     """Return the I/O on each node that survives the planned failure [Gbit/s]."""
     copies = shape.copies if shape.storage is StorageKind.CEPH else 1
-    return io_load(context.demand.expected_iops, context.demand.write_share, copies, shape.survivors)
+    demand = context.demand
+    load = io_load(demand.expected_iops, demand.write_share, copies, shape.survivors)
+    if shape.erasure is None or not demand.coded.operations:
+        return load
+    return with_erasure_coding(load, demand.coded.operations, shape.erasure, context.rules)
+
+
+def with_erasure_coding(load: BoundFormula, coded: Fraction, chunks: Chunks, rules: Rulebook) -> BoundFormula:
+    """Return an :func:`io_load` of which the share ``coded`` goes to an erasure-coded pool [Gbit/s].
+
+    Each operation travels once between the VM and the primary OSD, which reads the other data chunks of every stripe
+    that it touches. For a write, that OSD then sends all the other chunks, including the coding chunks.
+
+    Examples
+    --------
+    With 4+2, an operation of 16 KiB is one stripe with chunks of 4 KiB. A read moves 16 + 3 × 4 = 28 KiB, and a write
+    5 × 4 KiB more. With 30 % writes, that is 34 KiB instead of the 25.6 KiB of three replicas:
+
+    >>> from wizard.persistence.rulebook import bundled_rulebook
+    >>> rules = bundled_rulebook()
+    >>> replicated = io_load(300_000, Fraction(3, 10), copies=3, nodes=6)
+    >>> coded = with_erasure_coding(replicated, Fraction(1), Chunks(4, 2), rules)
+    >>> float(round(replicated.value(rules), 1)), float(round(coded.value(rules), 1))
+    (10.5, 13.9)
+    """
+    # On average, an operation touches its own size plus a stripe, less the size to which both are aligned.
+    stripe = chunks.data * rules.whole("ceph.erasure.stripe_unit")
+    aligned = gcd(rules.whole("network.operation_bytes"), stripe)
+    inputs = {
+        **load.given,
+        "coded": (coded, "share"),
+        "data": (chunks.data, "count"),
+        "chunks": (chunks.total, "count"),
+        "aligned": (aligned, "bytes"),
+    }
+    return BoundFormula(_CODED_IO_LOAD, inputs, **load.rules, unit="ceph.erasure.stripe_unit")
 
 
 def io_load(iops: int, write_share: Fraction, copies: int, nodes: int) -> BoundFormula:
