@@ -63,11 +63,6 @@ def test_iscsi_logins_are_repeated():
     assert "pvesm add iscsi" not in runbook_commands("straight")
 
 
-@pytest.mark.parametrize(("name", "warnings"), [("zfs", 1), ("nfs", 1), ("replicas", 0), ("iscsi", 0)])
-def test_unencrypted_copies_that_leave_the_premises_have_a_warning(name, warnings):
-    assert runbook(name).count("The backups are not encrypted") == warnings
-
-
 def test_root_login_on_the_qdevice_is_allowed_only_during_the_setup():
     first, last = (text for where, text in command_blocks("branch-office") if where == "On pve-qdevice")
     (path,) = re.findall(r"/etc/ssh/\S+", first)

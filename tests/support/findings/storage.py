@@ -204,8 +204,8 @@ STORAGE_PAIRS = [
     ),
     (
         ADVICE,
-        "The backup server pushes its copy to the provider using an account without delete permission. Encrypt the "
-        "backups on the nodes, and agree data protection terms and restore costs with the provider.",
+        "The backup server pushes its copy to the provider using an account without delete permission. Agree "
+        "data protection terms and restore costs with the provider.",
         ("hci-ceph", HOSTED),
         ("hci-ceph", {"backup": {"wanted": True, "offsite": "one-way"}}),
     ),

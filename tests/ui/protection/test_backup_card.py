@@ -109,6 +109,20 @@ def test_a_click_states_an_assumed_copy_and_keeps_the_details_of_a_chosen_one(op
     assert (session.project.backup.offsite, session.project.backup.s3) == ("two-way", True)
 
 
+def test_encryption_follows_the_copy_until_it_is_declined(open_window):
+    person, _ = open_card(open_window, deal_of(6).project)
+    session = person.session
+    assert not person.field("backup.encrypted").checkbox.isChecked()
+    person.choose_backup("offsite-hosted")
+    field = person.field("backup.encrypted")
+    assert (field.checkbox.isChecked(), field.is_set()) == (True, False)
+    field.checkbox.click()
+    person.wait()
+    assert session.project.backup.encrypted is False
+    assert (field.checkbox.isChecked(), field.is_set()) == (False, True)
+    assert not session.assessment.chosen.encrypts_backups
+
+
 def test_without_a_design_the_choices_store_their_answers(open_window):
     person, card = open_card(open_window, new_project())
     for key in ("retention-half-year", "offsite-hosted", "offline-tape"):

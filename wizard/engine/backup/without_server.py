@@ -12,6 +12,7 @@ from typing import NamedTuple
 from wizard.engine.backup.datastore_drives import required_pool_bytes
 from wizard.engine.backup.findings import (
     check_copy_window,
+    encryption_advice,
     garbage_collection_advice,
     slow_provider_warning,
     tape_cable_advice,
@@ -77,6 +78,7 @@ def plan_outside_backup(context: Context, ledger: Ledger) -> OutsideBackupPlan |
     if interval is not None:
         findings.append(garbage_collection_advice(interval, context))
     findings += _omitted_copies(media, context)
+    findings += encryption_advice(context)
     held = BackupCopies(media, has_provider=keeps_up, is_only_remote=target == "hosted")
     copies = count_copies(held, context, ledger)
     findings += check_copy_rule(copies, central=False, context=context, has_slow_copy=line is not None and not keeps_up)
@@ -89,6 +91,7 @@ def plan_outside_backup(context: Context, ledger: Ledger) -> OutsideBackupPlan |
         line=line,
         interval_minutes=interval,
         has_vms=bool(context.demand.backup_bytes),
+        encrypted=bool(answers.backup.encrypted),
     )
     return OutsideBackupPlan(figures, tuple(items), tuple(findings))
 

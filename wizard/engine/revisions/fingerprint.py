@@ -7,6 +7,7 @@ from pydantic import TypeAdapter
 from wizard.checkpoint import batches_with_checkpoints
 from wizard.engine.part_search.catalogue_cache import catalogue_cache_for
 from wizard.engine.requirements.backup_copy import assumes_backup_copy
+from wizard.model.inputs.backup_encryption import encrypts_backups
 from wizard.model.inputs.project import Project
 from wizard.model.inputs.stored_inventory import StoredInventory
 from wizard.model.inputs.vm_aliases import imported_names, vm_aliases, with_vm_aliases
@@ -53,9 +54,11 @@ def fingerprint(project: Project, catalogue: Catalogue, rules: Rulebook) -> str:
     cache = catalogue_cache_for(catalogue, rules)
     workload = with_vm_aliases(project.workload, project_vm_aliases(project))
     without_groups = project.model_copy(update={"workload": workload.model_copy(update={"groups": ()})})
-    if project.backup is not None and project.backup.offsite is None and not assumes_backup_copy(project):
-        # Offer numbers derive from the digest, which has always had this default written out.
-        backup = project.backup.model_copy(update={"offsite": "none"})
+    if project.backup is not None:
+        # Offer numbers derive from the digest, which has always had these defaults written out.
+        backup = project.backup.model_copy(update={"encrypted": encrypts_backups(project)})
+        if backup.offsite is None and not assumes_backup_copy(project):
+            backup = backup.model_copy(update={"offsite": "none"})
         without_groups = without_groups.model_copy(update={"backup": backup})
     # User text cannot match this marker, because JSON escapes its quotation marks.
     before, marker, after = without_groups.model_dump_json(

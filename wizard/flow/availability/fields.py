@@ -21,6 +21,7 @@ from wizard.flow.scenarios.backup_choices import (
 )
 from wizard.flow.scenarios.failure_levels import FailureLevel
 from wizard.model.inputs.answers import differs_from_default, get_answer, with_answer, with_answers
+from wizard.model.inputs.backup_encryption import encrypts_backups
 from wizard.model.inputs.project import Keep, Project
 
 TWO_WAY: Final = "backup.offsite.two_way"
@@ -187,6 +188,14 @@ def with_object_store_too(project: Project, is_wanted: bool) -> Project:
     """Return the project with or without an object store. An assumed second server is stated, so that it stays."""
     stated = with_two_way(project, is_two_way(project))
     return with_answer(stated, "backup.s3", is_wanted or None)
+
+
+def with_encryption(project: Project, is_wanted: bool) -> Project:
+    """Return the project with or without encryption. Only a choice that differs from the default is stored."""
+    cleared = with_answer(project, "backup.encrypted", None)
+    if encrypts_backups(cleared) == is_wanted:
+        return cleared
+    return with_answer(project, "backup.encrypted", is_wanted)
 
 
 def provider_storage(project: Project) -> str | None:

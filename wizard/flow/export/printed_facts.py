@@ -130,6 +130,10 @@ def _backup_cells(offer: Offer, facts: DealFacts) -> Iterator[tuple[str, Cell]]:
     sized = offer.design.backup or offer.design.outside_backup
     if sized is not None and sized.retention is not None:
         yield "retention", Cell(sized.retention, "detail")
+    if backup.is_encrypted:
+        yield "encryption", Cell(Text("encrypted"))
+    elif backup.leaves_premises:
+        yield "encryption", Cell(Text("not encrypted"), "detail")
     if backup.vms_left_out:
         yield "left out", Cell(Text("{n:VM|VMs} left out", n=backup.vms_left_out))
     elif offer.assessment.demand.guests:

@@ -78,6 +78,7 @@ def freeze_revision(project: Project, offer: Offer, language: Language) -> Proje
         unedited_configuration=offer.sized.unedited,
         promised=promised_figures(offer.sized),
         has_mail_gateway_vms=bool(project.mail_gateways) and not project.own_mail_gateway_hosts,
+        encrypts_backups=offer.sized.encrypts_backups,
         ups=tuple(location.ups.units for location in offer.sized.locations if location.ups),
         result=result_of(offer_with_drill_results(offer), [languages.language(code) for code in languages.LANGUAGES]),
         indicative=offer.assessment.catalogue_indicative,

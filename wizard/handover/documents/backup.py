@@ -6,6 +6,7 @@ import re
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
+from wizard.handover.documents.backup_keys import NEW_KEY_OPTION, encryption_warnings, key_steps
 from wizard.handover.documents.drives import zpool_commands
 from wizard.handover.documents.steps import (
     RunbookStep,
@@ -20,6 +21,7 @@ from wizard.handover.documents.steps import (
 )
 from wizard.handover.documents.storage import BLOCK_PROTOCOLS
 from wizard.model.delivery.handover import Failover, HandoverPlan, Installation, Machine, Target
+from wizard.model.labels.names import describe_retention
 from wizard.model.parts.node_group import PoolLayout, total_count
 from wizard.model.results.backup import BackupDesign, ObjectCopy, RemovableCopy, TapeCopy
 from wizard.model.results.missing_copy import describe_missing_copy
@@ -29,10 +31,18 @@ from wizard.model.values.units import HOURS_PER_DAY, MINUTES_PER_HOUR
 PBS_MANAGER = "proxmox-backup-manager"
 _BACKUP_START_HOUR = 21
 """Hour at which the daily backup begins."""
-_HOURLY = "--schedule hourly"
-_CREDENTIAL_PROMPTS = (prompt_command("FINGERPRINT"), prompt_command("SECRET", secret=True))
+HOURLY = "--schedule hourly"
+CREDENTIAL_PROMPTS = (prompt_command("FINGERPRINT"), prompt_command("SECRET", secret=True))
 _CREDENTIAL_OPTIONS = '--fingerprint "$FINGERPRINT" --password "$SECRET"'
-_JOBS_SUCCEED = Text("Each job ends with TASK OK when started with “Run now” in the web interface.")
+TOKEN_NOTE = Text(
+    "The token can back up and restore, but not delete. Its secret is shown only once, as “value”; the node prompts "
+    "for it and for the fingerprint."
+)
+STORAGES_ARE_ACTIVE = Text(
+    "Active on every node: {names}. A size of 0 is correct: the token has rights only on its namespace."
+)
+EARLIER_JOBS_NOTE = Text("Keep the existing backup jobs until a restore from the new server has been tested.")
+JOBS_SUCCEED = Text("Each job ends with TASK OK when started with “Run now” in the web interface.")
 _UNKNOWN_VALUE = re.compile(r"\$\{?(BACKUP\d*_(?:ADDRESS|DATASTORE)|NAMESPACE|STORAGE)\b")
 """A shell variable that must be prompted for, such as ``$BACKUP1_ADDRESS`` or ``${NAMESPACE:+/$NAMESPACE}``."""
 _UNKNOWN_VALUES_NOTE = Text(
@@ -94,7 +104,8 @@ def backup_steps(plan: HandoverPlan, clusters: Sequence[Installation]) -> Iterat
         return
     if design.offsite == "hosted" or plan.offer.design.has_provider_copy:
         namespaces = sorted({target.namespace for cluster in plan.installations for target in cluster.targets})
-        yield _hosted_copy_step(local_servers, stores, namespaces, design, plan)
+        commands = run_on(local_servers, *hosted_copy_commands(stores, _follow_up_schedule(design)))
+        yield hosted_copy_step(commands, namespaces, plan)
     if design.tape is not None:
         yield _tape_step(local_servers, stores, design.tape)
     if design.removable is not None:
@@ -107,7 +118,10 @@ def cluster_backup_steps(plan: HandoverPlan, clusters: Sequence[Installation]) -
     """Yield the steps that create the backup jobs of these clusters and copy their backups to the other server."""
     if (design := plan.offer.design.backup) is None:
         return
-    yield from (_backup_jobs_step(cluster, design, plan) for cluster in clusters if _new_targets(cluster))
+    for cluster in clusters:
+        if new_targets := _new_targets(cluster):
+            yield _backup_jobs_step(cluster, plan)
+        yield from key_steps(cluster, [target.name for target in new_targets], plan)
     names = {cluster.name for cluster in clusters}
     copies = list[StepAction]()
     targets = ((cluster, target) for cluster in plan.installations for target in cluster.targets)
@@ -122,7 +136,7 @@ def cluster_backup_steps(plan: HandoverPlan, clusters: Sequence[Installation]) -
     if copies and (missing_copy := describe_missing_copy(plan.offer.design)) is not None:
         copies.insert(0, StepWarning(missing_copy))
     if copies:
-        yield RunbookStep(Text("Copy to the other server"), with_variables_explained(copies), _JOBS_SUCCEED)
+        yield RunbookStep(Text("Copy to the other server"), with_variables_explained(copies), JOBS_SUCCEED)
 
 
 def _new_targets(cluster: Installation) -> list[Target]:
@@ -146,14 +160,14 @@ def _existing_server_steps(plan: HandoverPlan) -> Iterator[RunbookStep]:
         if any(target.exists for target in cluster.targets) and (minutes := _frequent_interval(cluster, plan))
     )
     yield RunbookStep(
-        Text("Check the existing backup"), [instructions, *_garbage_collection_notes(plan), *schedules], _JOBS_SUCCEED
+        Text("Check the existing backup"), [instructions, *_garbage_collection_notes(plan), *schedules], JOBS_SUCCEED
     )
 
 
 def _follow_up_schedule(design: BackupDesign) -> str:
     """Return the schedule option for jobs that copy each backup after it has run."""
     if design.interval_minutes is not None:
-        return _HOURLY
+        return HOURLY
     return (
         f"--schedule "
         f"{(_BACKUP_START_HOUR + 1 + design.backup_window_minutes // MINUTES_PER_HOUR) % HOURS_PER_DAY:02}:00"
@@ -163,9 +177,8 @@ def _follow_up_schedule(design: BackupDesign) -> str:
 def _frequent_interval(cluster: Installation, plan: HandoverPlan) -> int | None:
     """Return the minutes between a cluster's backups, if they are taken and copied more often than daily."""
     standby = plan.offer.design.standby
-    backup = plan.offer.design.backup
-    if backup is not None and backup.interval_minutes is not None:
-        return backup.interval_minutes
+    if (minutes := plan.offer.design.backup_interval_minutes) is not None:
+        return minutes
     # An older stored result has the interval only in its standby site.
     if standby is None or standby.method != "backup-sync" or _failover_of(cluster, plan) is None:
         return None
@@ -201,9 +214,8 @@ def read_only_storage_actions(
     storage = f'{prefix}."$STORAGE"' if target.exists else f"{prefix}.{target.name}"
     add = f"pvesm add pbs {storage} {datastore.storage_options} --username '{user}@pbs!api' {_CREDENTIAL_OPTIONS}"
     yield _run_with_prompts(server, *api_token_commands(user, datastore.acl_path, "DatastoreReader"))
-    prompts = list(_CREDENTIAL_PROMPTS)
-    backup = plan.offer.design.backup
-    if backup is not None and backup.encrypted:
+    prompts = list(CREDENTIAL_PROMPTS)
+    if plan.encrypts_backups:
         path = f"/etc/pve/priv/storage/{'STORAGE' if target.exists else target.name}.enc"
         yield Text("KEY_FILE is a copy of {path} from the other cluster. Delete the copy afterwards.", path=path)
         prompts.append(prompt_command("KEY_FILE"))
@@ -211,16 +223,18 @@ def read_only_storage_actions(
     yield _run_with_prompts(reader.first_node, *prompts, add)
 
 
-def _prune_job_command(store: str, plan: HandoverPlan) -> str:
+def prune_job_command(store: str, plan: HandoverPlan) -> str:
+    """Return the command that applies the offer's retention to a datastore."""
     keep = " ".join(f"--keep-{period} {number}" for period, number in plan.keep if number)
     return f"{PBS_MANAGER} prune-job create prune-{store} --store {store} --schedule 12:00 {keep}"
 
 
-def _create_datastore_command(store: str, plan: HandoverPlan) -> str:
+def create_datastore_command(store: str, plan: HandoverPlan, directory: str = "/backup") -> str:
+    """Return the command that creates a datastore below a directory, with its garbage collection."""
     rule = "backup.gc_days_frequent" if _has_frequent_backups(plan) else "backup.gc_days"
     weekly = plan.rules(rule) >= plan.rules("backup.days_per_week")
     schedule = "sat 13:00" if weekly else "13:00"
-    return f"{PBS_MANAGER} datastore create {store} /backup/{store} --gc-schedule '{schedule}'"
+    return f"{PBS_MANAGER} datastore create {store} {directory}/{store} --gc-schedule '{schedule}'"
 
 
 def _datastore_commands(stores: list[str], pool: PoolLayout, plan: HandoverPlan) -> Iterator[str]:
@@ -229,8 +243,8 @@ def _datastore_commands(stores: list[str], pool: PoolLayout, plan: HandoverPlan)
     reverify = f"--ignore-verified true --outdated-after {int(plan.rules('backup.verify_days'))}"
     options = f"--schedule 07:00 {reverify} --read-threads {readers}"
     for store in stores:
-        yield f"zfs create backup/{store} && {_create_datastore_command(store, plan)}"
-        yield _prune_job_command(store, plan)
+        yield f"zfs create backup/{store} && {create_datastore_command(store, plan)}"
+        yield prune_job_command(store, plan)
         yield f"{PBS_MANAGER} verify-job create verify-{store} --store {store} {options}"
 
 
@@ -258,9 +272,9 @@ def _datastores_step(plan: HandoverPlan, design: BackupDesign, stores: list[str]
     )
 
 
-def _create_namespace_command(datastore: _Datastore) -> str:
-    path = f"/admin/datastore/{datastore.store}/namespace"
-    return f"proxmox-backup-debug api create {path} --name {datastore.namespace} --output-format json"
+def create_namespace_command(store: str, namespace: str) -> str:
+    """Return the command that creates a namespace in a datastore."""
+    return f"proxmox-backup-debug api create /admin/datastore/{store}/namespace --name {namespace} --output-format json"
 
 
 def api_token_commands(user: str, path: str, role: str) -> Iterator[str]:
@@ -276,49 +290,46 @@ def uses_backup_pools(cluster: Installation) -> bool:
     return len(cluster.targets) > 1 or omits_guests
 
 
-def _backup_jobs_step(cluster: Installation, design: BackupDesign, plan: HandoverPlan) -> RunbookStep:
-    first = cluster.first_node
-    uses_pools = uses_backup_pools(cluster)
+def add_storage_command(name: str, options: str, plan: HandoverPlan) -> str:
+    """Return the command that adds a backup storage to a cluster, with a new key if the backups are encrypted."""
+    command = f"pvesm add pbs {name} {options} {_CREDENTIAL_OPTIONS}"
+    return f"{command} {NEW_KEY_OPTION}" if plan.encrypts_backups else command
+
+
+def backup_job_command(storage: str, cluster: Installation, plan: HandoverPlan) -> str:
+    """Return the command that creates a cluster's backup job, without the option that selects the VMs."""
     minutes = MINUTES_PER_HOUR if plan.keep.hourly else int(plan.rules("recovery.backup_interval_minutes"))
     minutes = min(minutes, _frequent_interval(cluster, plan) or minutes)
     schedule = f"{_BACKUP_START_HOUR}:00" if minutes >= HOURS_PER_DAY * MINUTES_PER_HOUR else interval_schedule(minutes)
-    actions: list[StepAction] = [
-        *_encryption_warnings(design),
-        Text(
-            "The token can back up and restore, but not delete. Its secret is shown only once, as “value”; the node "
-            "prompts for it and for the fingerprint."
-        ),
-    ]
-    fleecing = ""
+    command = f"pvesh create /cluster/backup --id {storage} --storage {storage} --mode snapshot --schedule {schedule}"
     cache = _fleecing_storage(cluster)
-    if cache is not None:
-        fleecing = f" --fleecing enabled=1,storage={cache}"
-        actions.append(
-            Text("Fleecing buffers old data on “{pool}”, so a slow backup does not slow the VMs.", pool=cache)
-        )
+    return command if cache is None else f"{command} --fleecing enabled=1,storage={cache}"
+
+
+def fleecing_notes(cluster: Installation) -> Iterator[Text]:
+    """Yield what the fleecing option of a cluster's backup job does, if it has one."""
+    if (cache := _fleecing_storage(cluster)) is not None:
+        yield Text("Fleecing buffers old data on “{pool}”, so a slow backup does not slow the VMs.", pool=cache)
+
+
+def _backup_jobs_step(cluster: Installation, plan: HandoverPlan) -> RunbookStep:
+    first = cluster.first_node
+    uses_pools = uses_backup_pools(cluster)
+    actions: list[StepAction] = [*encryption_warnings(plan), TOKEN_NOTE, *fleecing_notes(cluster)]
     for target in _new_targets(cluster):
         user = f"{target.namespace}-{target.store}"
         datastore = _datastore(target.server, target)
-        add = (
-            f"pvesm add pbs {target.name} {datastore.storage_options} --username '{user}@pbs!api' {_CREDENTIAL_OPTIONS}"
-        )
-        job = (
-            f"pvesh create /cluster/backup --id {target.name} --storage "
-            f"{target.name} --mode snapshot --schedule {schedule}{fleecing}"
-        )
+        add = add_storage_command(target.name, f"{datastore.storage_options} --username '{user}@pbs!api'", plan)
+        job = backup_job_command(target.name, cluster, plan)
         jobs = [f"{job} --all 1"]
         if uses_pools:
             jobs = [f"pveum pool add {target.name}", f"{job} --pool {target.name}"]
-        if design.encrypted:
-            add += " --encryption-key autogen"
         token = api_token_commands(user, datastore.acl_path, "DatastoreBackup")
-        actions.append(_run_with_prompts(target.server, _create_namespace_command(datastore), *token))
-        actions.append(_run_with_prompts(first, *_CREDENTIAL_PROMPTS, add, *jobs))
-    actions += _after_job_creation_actions(cluster, design, uses_pools=uses_pools)
-    expected = Text(
-        "Active on every node: {names}. A size of 0 is correct: the token has rights only on its namespace.",
-        names=", ".join(target.name for target in _new_targets(cluster)),
-    )
+        namespace = create_namespace_command(datastore.store, datastore.namespace)
+        actions.append(_run_with_prompts(target.server, namespace, *token))
+        actions.append(_run_with_prompts(first, *CREDENTIAL_PROMPTS, add, *jobs))
+    actions += _after_job_creation_actions(cluster, uses_pools=uses_pools)
+    expected = STORAGES_ARE_ACTIVE.filled(names=", ".join(target.name for target in _new_targets(cluster)))
     title = Text("{name}: set up backups", name=cluster.name)
     check = run_on(cluster.nodes, "pvesm status")
     return RunbookStep(title, with_variables_explained(actions), expected, [check])
@@ -331,24 +342,10 @@ def _fleecing_storage(cluster: Installation) -> str | None:
     return cluster.pools[0].name
 
 
-def _encryption_warnings(design: BackupDesign) -> Iterator[StepWarning]:
-    """Warn of readable copies outside the customer's servers, while encryption can still be set up from the start."""
-    if not design.encrypted and (design.offsite == "hosted" or design.object_store or design.tape or design.removable):
-        yield StepWarning(
-            Text(
-                "The backups are not encrypted: whoever holds a copy, at a provider or on removable media, can read "
-                "all VM data. Unless the customer accepts this, have encryption turned on in Rackwright and the "
-                "folder regenerated before you continue."
-            )
-        )
-
-
-def _after_job_creation_actions(
-    cluster: Installation, design: BackupDesign, *, uses_pools: bool
-) -> Iterator[StepAction]:
-    """Yield the notes on earlier jobs and resource pools, and the commands that print the encryption keys."""
+def _after_job_creation_actions(cluster: Installation, *, uses_pools: bool) -> Iterator[StepAction]:
+    """Yield the notes on earlier jobs and resource pools."""
     if cluster.running is not None:
-        yield Text("Keep the existing backup jobs until a restore from the new server has been tested.")
+        yield EARLIER_JOBS_NOTE
     if uses_pools and cluster.running is not None:
         yield Text("Each job backs up the resource pool of the same name: add its VMs to that pool.")
     elif uses_pools:
@@ -359,15 +356,6 @@ def _after_job_creation_actions(
     if left_out := sum(not guest.group.backup for guest in cluster.guests):
         text = Text("{n:VM is|VMs are} left out of the backup as agreed, and in no job’s pool.", n=left_out)
         yield StepWarning(text)
-    if design.encrypted:
-        yield Text("No backup can be read without its key. Store the key in the safe and print it:")
-        yield run_on(
-            cluster.first_node,
-            *(
-                f"proxmox-backup-client key paperkey /etc/pve/priv/storage/{target.name}.enc --output-format text"
-                for target in _new_targets(cluster)
-            ),
-        )
 
 
 def _sync_job_actions(
@@ -390,7 +378,7 @@ def _sync_job_actions(
         remote_role = "DatastoreBackup"
     here = _datastore(initiator, target)
     there = _datastore(remote, target)
-    options = _HOURLY if _frequent_interval(cluster, plan) else _follow_up_schedule(design)
+    options = HOURLY if _frequent_interval(cluster, plan) else _follow_up_schedule(design)
     if target.exists:  # the root namespace would include those of the other clusters
         options += " --max-depth 0"
     read_ids = []
@@ -410,11 +398,12 @@ def _sync_job_actions(
         if (other.copy, other.store, other.namespace) == (replica, target.store, target.namespace)
     )
     if next(sharing) is target:  # several servers may copy into one namespace
-        yield _run_with_prompts(replica, _create_namespace_command(_datastore(replica, target)))
+        copied = _datastore(replica, target)
+        yield _run_with_prompts(replica, create_namespace_command(copied.store, copied.namespace))
     yield _run_with_prompts(remote, *api_token_commands(job, there.acl_path, remote_role))
     yield _run_with_prompts(
         initiator,
-        *_CREDENTIAL_PROMPTS,
+        *CREDENTIAL_PROMPTS,
         f"{PBS_MANAGER} remote create {job} --host {there.address} --auth-id '{job}@pbs!api' {_CREDENTIAL_OPTIONS}",
         f"{PBS_MANAGER} user create {job}@pbs",
         f"{PBS_MANAGER} acl update {here.acl_path} {initiator_role} --auth-id {job}@pbs",
@@ -424,25 +413,42 @@ def _sync_job_actions(
     )
 
 
-def _hosted_copy_step(
-    servers: tuple[Machine, ...], stores: list[str], namespaces: list[str], design: BackupDesign, plan: HandoverPlan
-) -> RunbookStep:
-    instructions = Text(
-        "The provider supplies the host, account and datastore. Ask for the same retention there, and for an account "
-        "that cannot delete. Such an account cannot create namespaces either, so request these: {names}.",
+def hosted_copy_commands(stores: Sequence[str], schedule: str) -> list[str]:
+    """Return the commands with which a backup server pushes its datastores to a provider."""
+    lines = [*map(prompt_command, ("SERVER", "LOGIN", "DATASTORE")), *CREDENTIAL_PROMPTS]
+    lines.append(f'{PBS_MANAGER} remote create provider --host "$SERVER" --auth-id "$LOGIN" {_CREDENTIAL_OPTIONS}')
+    remote_options = f'--remote provider --remote-store "$DATASTORE" --sync-direction push {schedule}'
+    lines += (f"{PBS_MANAGER} sync-job create provider-{store} --store {store} {remote_options}" for store in stores)
+    return lines
+
+
+def provider_account_notes(namespaces: Sequence[str], plan: HandoverPlan) -> list[Text]:
+    """Return what to ask of a provider. Our account cannot delete, so the provider's prune job sets the retention."""
+    account = Text(
+        "The provider supplies the host, account and datastore. Ask for an account that cannot delete. Such an "
+        "account cannot create namespaces either, so request these: {names}.",
         names=", ".join(namespaces),
     )
-    lines = [*map(prompt_command, ("SERVER", "LOGIN", "DATASTORE")), *_CREDENTIAL_PROMPTS]
-    lines.append(f'{PBS_MANAGER} remote create provider --host "$SERVER" --auth-id "$LOGIN" {_CREDENTIAL_OPTIONS}')
-    remote_options = (
-        f'--remote provider --remote-store "$DATASTORE" --sync-direction push {_follow_up_schedule(design)}'
+    retention = Text(
+        "Have a daily prune job set up there with this retention: {retention}. Without it, the rented space fills up.",
+        retention=retention_text(plan),
     )
-    lines += (f"{PBS_MANAGER} sync-job create provider-{store} --store {store} {remote_options}" for store in stores)
-    return RunbookStep(
-        Text("Copy to the provider"),
-        [instructions, *_garbage_collection_notes(plan), run_on(servers, *lines)],
-        _JOBS_SUCCEED,
+    return [account, retention, *_garbage_collection_notes(plan)]
+
+
+def retention_text(plan: HandoverPlan) -> Text:
+    """Return the retention that the offer was sized for, in words."""
+    return describe_retention(plan.keep) or Text("none")
+
+
+def hosted_copy_step(commands: ShellCommands, namespaces: Sequence[str], plan: HandoverPlan) -> RunbookStep:
+    """Return the step that runs :func:`hosted_copy_commands`."""
+    expected = Text(
+        "{jobs} The prune job at the provider has this retention: {retention}.",
+        jobs=JOBS_SUCCEED,
+        retention=retention_text(plan),
     )
+    return RunbookStep(Text("Copy to the provider"), [*provider_account_notes(namespaces, plan), commands], expected)
 
 
 def _tape_step(servers: tuple[Machine, ...], stores: list[str], tape: TapeCopy) -> RunbookStep:
@@ -480,7 +486,7 @@ def _tape_step(servers: tuple[Machine, ...], stores: list[str], tape: TapeCopy) 
         store=stores[-1],
     )
     spare = [Text("Jobs write to drive0 only; the other drives are free for restores.")] if tape.drives > 1 else []
-    return RunbookStep(Text("Copy to tape"), [instructions, run_on(servers, *lines), offline, *spare], _JOBS_SUCCEED)
+    return RunbookStep(Text("Copy to tape"), [instructions, run_on(servers, *lines), offline, *spare], JOBS_SUCCEED)
 
 
 def _removable_disk_step(
@@ -497,7 +503,7 @@ def _removable_disk_step(
     lines = [
         prompt_command("NUMBER"),
         f"{PBS_MANAGER} datastore update {disk} --gc-on-unmount true",
-        _prune_job_command(disk, plan),
+        prune_job_command(disk, plan),
     ]
     lines += (
         f"{PBS_MANAGER} sync-job create {disk}-{store} --store {disk} --remote-store {store} "
@@ -505,7 +511,7 @@ def _removable_disk_step(
         for store in stores
     )
     prune = Text("A disk is pruned only while mounted: run its prune job before it fills up.")
-    return RunbookStep(Text("Copy to removable disks"), [instructions, run_on(servers, *lines), prune], _JOBS_SUCCEED)
+    return RunbookStep(Text("Copy to removable disks"), [instructions, run_on(servers, *lines), prune], JOBS_SUCCEED)
 
 
 def _object_store_step(
@@ -522,12 +528,12 @@ def _object_store_step(
         prompt_command("SECRET", secret=True),
         f"{PBS_MANAGER} s3 endpoint create objects {access} --path-style true",
         f"zfs create -o quota={copy.cache_bytes} backup/objects",
-        f'{_create_datastore_command("objects", plan)} --backend "type=s3,client=objects,bucket=$BUCKET"',
-        _prune_job_command("objects", plan),
+        f'{create_datastore_command("objects", plan)} --backend "type=s3,client=objects,bucket=$BUCKET"',
+        prune_job_command("objects", plan),
         *(
             f"{PBS_MANAGER} sync-job create objects-"
             f"{store} --store objects --remote-store {store} {_follow_up_schedule(design)}"
             for store in stores
         ),
     ]
-    return RunbookStep(Text("Copy to the object store"), [instructions, run_on(servers, *lines)], _JOBS_SUCCEED)
+    return RunbookStep(Text("Copy to the object store"), [instructions, run_on(servers, *lines)], JOBS_SUCCEED)

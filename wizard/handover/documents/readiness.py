@@ -23,21 +23,7 @@ def readiness_steps(plan: HandoverPlan) -> Iterator[RunbookStep]:
         backup = Text("Back up each test VM to every backup storage of its cluster, then run each copy job.")
         if product := design.backup_product:
             backup = Text("With the customer, add the nodes to {product} and back up each test VM.", product=product)
-        elif design.outside_backup is not None:
-            backup = Text(
-                "In the datacenter’s storage list, add the Proxmox Backup Server of the customer or the provider. "
-                "Create a daily backup job for all VMs, and back up each test VM."
-            )
-            if design.backup_interval_minutes is not None:
-                backup = Text(
-                    "In the datacenter’s storage list, add the Proxmox Backup Server of the customer or the provider. "
-                    "Have its garbage collection run daily. Create an hourly backup job for all VMs, and back up each "
-                    "test VM."
-                )
-            if left_out := design.vms_without_backup:
-                text = Text("{text} Exclude the {n:VM|VMs} that the offer leaves out of the backup.")
-                backup = text.filled(text=backup, n=left_out)
-        elif design.backup is None:
+        elif not design.includes_backup:
             backup = Text(
                 "The offer has no backup server. With the customer, add the nodes to the existing backup and back up "
                 "each test VM."
@@ -45,11 +31,10 @@ def readiness_steps(plan: HandoverPlan) -> Iterator[RunbookStep]:
         restore = Text(
             "Restore it to a free ID and start it with no network connection. Then delete both VMs and their backups."
         )
-        yield RunbookStep(
-            Text("Test backup and restore"),
-            [backup, restore],
-            Text("The restored VM starts. No production VM moves before this has worked."),
-        )
+        expected = Text("The restored VM starts. No production VM moves before this has worked.")
+        if plan.encrypts_backups:
+            expected = Text("The storage lists the backup as encrypted. {restored}", restored=expected)
+        yield RunbookStep(Text("Test backup and restore"), [backup, restore], expected)
 
 
 def _measured_links(cluster: Installation) -> Iterator[tuple[SubnetInterface, int]]:

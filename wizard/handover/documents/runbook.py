@@ -50,6 +50,7 @@ from wizard.handover.documents.mail_gateways import mail_gateway_steps
 from wizard.handover.documents.maintenance import routine_steps
 from wizard.handover.documents.manual_restart import manual_restart_step
 from wizard.handover.documents.migration import changed_vms_steps, migration_steps
+from wizard.handover.documents.outside_backup import outside_backup_steps, outside_cluster_steps
 from wizard.handover.documents.readiness import readiness_steps
 from wizard.handover.documents.rooms import room_loss_steps, room_test_step
 from wizard.handover.documents.standby import standby_steps
@@ -102,6 +103,7 @@ def runbook_chapters(plan: HandoverPlan, formatter: Formatter) -> Iterator[tuple
     """Yield the heading and steps of each chapter that has any."""
     early, late = _split_at_migration(plan)
     backup = [*backup_server_parts_steps(plan), *backup_growth_steps(plan), *backup_steps(plan, early.installations)]
+    backup += outside_backup_steps(plan, early.installations)
     chapters = [
         (Text("Preparation"), [*changed_vms_steps(plan), *preparation_steps(plan, formatter), *_copy_steps(plan)]),
         (Text("Base installation"), list(installation_steps(early))),
@@ -152,7 +154,8 @@ def _split_at_migration(plan: HandoverPlan) -> tuple[HandoverPlan, HandoverPlan]
 
 def _late_cluster_steps(cluster: Installation, late: HandoverPlan, plan: HandoverPlan) -> Iterator[RunbookStep]:
     yield from (finish_migration_step(cluster), *installation_steps(late), *_cluster_steps(cluster, plan))
-    yield from (*cluster_backup_steps(plan, [cluster]), *operation_steps(late), *readiness_steps(late))
+    yield from (*cluster_backup_steps(plan, [cluster]), *outside_cluster_steps(plan, [cluster]))
+    yield from (*operation_steps(late), *readiness_steps(late))
 
 
 def _emergency_chapters(plan: HandoverPlan) -> Iterator[tuple[Text, list[RunbookStep]]]:

@@ -430,6 +430,14 @@ class HandoverPlan:
     """Null if the guests are those of the offer."""
 
     @property
+    def encrypts_backups(self) -> bool:
+        """Whether the offer promises encrypted backups."""
+        design = self.offer.design
+        # Without a new server, the result of a revision from 0.12.0 or earlier does not record this requirement.
+        is_required = self.offer.project.backup is not None and bool(self.offer.project.backup.encrypted)
+        return design.encrypts_backups or (design.outside_backup is not None and is_required)
+
+    @property
     def all_entries(self) -> tuple[Entry, ...]:
         """Everything that can be overridden: names and addresses, then waves."""
         return (*self.entries, *self.waves.values())

@@ -11,13 +11,15 @@ from wizard.flow.availability.fields import (
     is_two_way,
     provider_storage,
     ups_source,
+    with_encryption,
     with_object_store_too,
     with_product,
     with_provider_storage,
     with_two_way,
     with_ups_source,
 )
-from wizard.model.inputs.answers import get_answer
+from wizard.model.inputs.answers import differs_from_default, get_answer
+from wizard.model.inputs.backup_encryption import encrypts_backups
 from wizard.model.labels.field_table import FIELDS
 from wizard.model.values.text import Text
 from wizard.ui.state.session import Session
@@ -36,6 +38,14 @@ _STORAGE_OPTIONS: Final = (
     ("both", Text("Both")),
 )
 _LINE_WIDTH: Final = 220
+
+
+class _EncryptionField(CheckField):
+    """Shows whether the backups are encrypted, also if that is only the default."""
+
+    def is_set(self) -> bool:
+        """Return whether the project states a choice."""
+        return differs_from_default(self.session.project, self.path)
 
 
 def create_details(session: Session, *paths: str) -> ConditionalFields:
@@ -57,6 +67,9 @@ def _create_detail(session: Session, path: str) -> FormField:
     if path == "backup.s3":
         accessor = ValueAccessor(partial(get_answer, path=path), with_object_store_too)
         return CheckField(session, path, Text("Copy to an S3 object store too"), FIELDS[path].hint, accessor=accessor)
+    if path == "backup.encrypted":
+        accessor = ValueAccessor(encrypts_backups, with_encryption)
+        return _EncryptionField(session, path, FIELDS[path].label, FIELDS[path].hint, accessor=accessor)
     return create_field(session, path, _SHORT_LABELS.get(path))
 
 
