@@ -103,8 +103,9 @@ def test_a_backup_on_the_premises_is_encrypted_only_on_request(changes: Changes)
 
 
 @pytest.mark.slow
-def test_the_printed_offer_says_who_keeps_the_key() -> None:
-    offer = deal_with(ONLY_PROVIDER).offer
+@pytest.mark.parametrize("is_self_assessment", [False, True])
+def test_the_printed_offer_says_who_keeps_the_key(is_self_assessment: bool) -> None:
+    offer = offer_of(with_answers(deal_of(8).project, {**ONLY_PROVIDER, "offer.self_assessment": is_self_assessment}))
     (content,) = order_contents(offer, ENGLISH, Order(kinds=("pdf",), edition="offer")).values()
     assert PROMISE in " ".join(pdf_text(content).split())
 

@@ -133,7 +133,8 @@ def test_hourly_backups_ask_other_servers_for_a_daily_garbage_collection(backup,
     offer = offer_for(project)
     assert offer.design.backup_interval_minutes == (60 if is_hourly else None)
     assert ("daily garbage collection" in str(offer_document(offer, ENGLISH).blocks)) == is_hourly
-    assert bool(re.search("garbage collection (must )?run daily", runbook_of(project))) == is_hourly
+    daily_collection = r"garbage collection must run daily|vm-backups\W+--gc-schedule '13:00'"
+    assert bool(re.search(daily_collection, runbook_of(project))) == is_hourly
 
 
 def test_a_week_of_hourly_backups_needs_more_space_than_daily_ones_but_less_than_as_many_days():

@@ -438,7 +438,9 @@ def provider_account_notes(namespaces: Sequence[str], plan: HandoverPlan) -> lis
 
 def retention_text(plan: HandoverPlan) -> Text:
     """Return the retention that the offer was sized for, in words."""
-    return describe_retention(plan.keep) or Text("none")
+    if not any(number for _, number in plan.keep):
+        return Text("no limit")
+    return describe_retention(plan.keep)
 
 
 def hosted_copy_step(commands: ShellCommands, namespaces: Sequence[str], plan: HandoverPlan) -> RunbookStep:
