@@ -6,16 +6,15 @@ from pathlib import Path
 
 import pytest
 
-from tests.support.days import DAY
 from tests.support.deals import SIZER, Deal, deal_of
 from tests.support.documents.reading import pdf_text
+from tests.support.flow.sending import offer_of
 from tests.support.handover.extensions import project_of
 from wizard.documents.proofs.collect import collect_proofs
 from wizard.engine.revisions.fingerprint import fingerprint
 from wizard.flow.availability.fields import with_encryption
 from wizard.flow.export_options import Order
 from wizard.flow.installation.plan import build_handover_plan
-from wizard.flow.offers import make_offer
 from wizard.flow.quoting import order_contents
 from wizard.handover.documents.folder import handover_text_files
 from wizard.model.inputs.answers import is_answered, with_answer, with_answers
@@ -49,10 +48,6 @@ Changes = Mapping[str, object]
 
 def deal_with(changes: Changes) -> Deal:
     return Deal(with_answers(deal_of(8).project, changes))
-
-
-def offer_of(project: Project) -> Offer:
-    return make_offer(project, SIZER.size(project, DAY), on=DAY)
 
 
 def runbook_of(offer: Offer) -> str:
@@ -164,7 +159,9 @@ def test_a_revision_that_was_sent_unencrypted_stays_so(name: str, has_result: bo
 @pytest.mark.parametrize("name", SENT_UNENCRYPTED)
 def test_its_next_revision_is_encrypted(name: str) -> None:
     project = read_project(RELEASES / name)
-    assert offer_of(with_answer(project, "title", "Second revision")).design.encrypts_backups
+    offer = offer_of(with_answer(project, "title", "Second revision"))
+    assert offer.design.encrypts_backups
+    assert any("not encrypted" in str(row.before) for row in offer.revision_changes.details)
     assert offer_of(with_encryption(project, True)).design.encrypts_backups
 
 
