@@ -12,7 +12,7 @@ from wizard.model.imported.inventory import Inventory
 from wizard.model.values.text import Language, Text
 
 if TYPE_CHECKING:
-    from wizard.importers.files.tables import RawTable
+    from wizard.importers.files.tables import Cell, RawTable
     from wizard.importers.inventory.guests import MachineRow
 
 _MACHINE_LIST_FIELD: Final = "vcpus"
@@ -49,7 +49,8 @@ class PastedTable:
         from wizard.importers.files.tables import build_table  # slow to import and often not needed
         from wizard.importers.inventory.column_detection import has_known_heading
 
-        lines = build_table("", enumerate(map(list, self.lines), 1))
+        rows: list[list[Cell]] = [[cell.strip() for cell in line] for line in self.lines]
+        lines = build_table("", enumerate(rows, 1))
         all_synonyms = {field: headings for vocabulary in self._vocabularies for field, headings in vocabulary.items()}
         parsed = locate_header(lines, lambda headings: count_matched_fields(headings, all_synonyms))
         has_header = has_letter_header(parsed) or has_known_heading(parsed.header, all_synonyms)

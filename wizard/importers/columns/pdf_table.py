@@ -6,6 +6,7 @@ import re
 from bisect import bisect_left, bisect_right
 from collections import Counter
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
 from itertools import pairwise
 from pathlib import Path
 from statistics import median_low
@@ -17,7 +18,7 @@ from wizard.importers.columns.headings import QUOTE_PATTERNS
 from wizard.importers.columns.pdf_rows import TableLine, join_lines
 from wizard.importers.columns.price_columns import is_item_header
 from wizard.importers.files.pdf_text import Phrase
-from wizard.importers.files.tables import RawTable, read_pdf_pages
+from wizard.importers.files.tables import Cell, RawTable, build_table, read_pdf_pages
 from wizard.model.values.days import parse_dates
 from wizard.model.values.faults import FileFault
 from wizard.model.values.text import Text
@@ -80,12 +81,12 @@ def read_pdf_table(path: Path) -> RawTable:
             inside.append(line[:end])
             outside.append(line[end:])
         lines += _split_cells(section.headings, list(filter(None, inside)))
-    rows = tuple(enumerate(join_lines(lines, header), start=2))
+    table = build_table(path.stem, enumerate([list[Cell](header), *join_lines(lines, header)], start=1))
     unread = [other for other, count in figures.items() if count and other != header]
     note = Text("Only the longest table of the PDF is read, and not the one with these headings: {headings}.")
     notes = tuple(note.filled(headings=", ".join(other)[:200]) for other in unread)
     surroundings = tuple(_texts(line) for line in outside if line)
-    return RawTable(path.stem, header, rows, notes, surroundings=surroundings, margins=margins)
+    return replace(table, notes=(*notes, *table.notes), surroundings=surroundings, margins=margins)
 
 
 def _texts(line: _Line) -> tuple[str, ...]:

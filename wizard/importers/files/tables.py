@@ -31,6 +31,18 @@ ANY_SHEET: Final = frozenset({worker.SHEET_WILDCARD})
 Cell = str | int | float | bool
 """An empty cell is an empty string."""
 
+_EXCEL_ERRORS: Final = (
+    *("#DIV/0!", "#N/A", "#NAME?", "#NULL!", "#NUM!", "#REF!", "#VALUE!", "#SPILL!", "#CALC!", "#FIELD!"),
+    *("#BLOCKED!", "#BUSY!", "#CONNECT!", "#UNKNOWN!", "#GETTING_DATA", "#ERROR!"),
+    *("#NV", "#WERT!", "#BEZUG!", "#ZAHL!", "#ÜBERLAUF!", "#KALK!", "#FELD!", "#FEHLER!"),
+)
+_LIBREOFFICE_ERRORS: Final = tuple(f"{word}:{code}" for word in ("Err", "Fehler") for code in range(501, 550))
+_ERROR_CELLS: Final = frozenset(
+    spelling for error in (*_EXCEL_ERRORS, *_LIBREOFFICE_ERRORS) for spelling in (error, error.lower())
+)
+"""What a spreadsheet shows in place of a value that it cannot calculate, in English and German."""
+_ERROR_NOTE: Final = Text("rows with a spreadsheet error such as #N/A, read as an empty cell: {count}; rows {rows}")
+
 _CPU_LIMIT_SIGNAL: Final = getattr(signal, "SIGXCPU", 24)
 """The signal that ends a process at its CPU limit. Windows has no signals and no negative exit status."""
 _POLL_SECONDS: Final = 0.2
@@ -71,6 +83,8 @@ class RawTable:
     merged_ranges: tuple[MergedCells, ...] = ()
     filled_cells: Mapping[int, Mapping[int, MergedCells | None]] = field(default_factory=dict)
     """The cells that were given the value above, by row and column: with their range, or None for a ditto mark."""
+    error_rows: tuple[int, ...] = ()
+    """The rows in which a spreadsheet's error was read as an empty cell."""
 
 
 @dataclass(frozen=True)
@@ -104,13 +118,26 @@ def normalise_sheet_name(name: str) -> str:
     return folded.removeprefix("tab") if folded.startswith(("tabv", "tabdv")) else folded
 
 
-def build_table(name: str, rows: Iterable[tuple[int, list[Cell]]]) -> RawTable:
-    """Build a table from rows, dropping blank ones; the first non-empty row is the header."""
-    kept = [(number, row) for number, row in rows if any(row) or row.count("") < len(row)]
+def build_table(name: str, rows: Iterable[tuple[int, list[Cell]]], error_rows: Iterable[int] = ()) -> RawTable:
+    """Build a table from rows, dropping blank ones; the first non-empty row is the header.
+
+    A spreadsheet's error becomes an empty cell, and a note names its row. ``error_rows`` are the rows in which the
+    reader has already emptied one.
+    """
+    with_errors = set(error_rows)
+    kept = []
+    for number, row in rows:
+        if not _ERROR_CELLS.isdisjoint(row):
+            with_errors.add(number)
+            row = ["" if cell in _ERROR_CELLS else cell for cell in row]
+        if any(row) or row.count("") < len(row):
+            kept.append((number, row))
     if not kept:
         return RawTable(name, (), ())
     first_row, header = kept[0]
-    return RawTable(name, tuple(str(cell) for cell in header), tuple(kept[1:]), first_row=first_row)
+    table = RawTable(name, tuple(str(cell) for cell in header), tuple(kept[1:]), first_row=first_row)
+    table = replace(table, error_rows=tuple(sorted(with_errors)))
+    return _with_note(table, table.error_rows, _ERROR_NOTE)
 
 
 def hash_files(paths: Iterable[Path]) -> str:
@@ -139,7 +166,7 @@ def read_csv(path: Path, name: str) -> RawTable:
     with with_fault_source(path.name):
         records, quote_note = csvtext.parse_csv(content)
     table = replace(build_table(name, records), is_comma_separated=csvtext.is_comma_separated(content))
-    return replace(table, notes=(quote_note,)) if quote_note else table
+    return replace(table, notes=(quote_note, *table.notes)) if quote_note else table
 
 
 def read_text_source(path: Path) -> ImportSource:
@@ -301,12 +328,14 @@ def _build_source(path: Path, messages: Iterable[dict[str, Any]]) -> ImportSourc
     hidden: list[int] = []
     hidden_sheets: set[str] = set()
     struck: dict[str, list[int]] = {}
+    errors: dict[str, list[int]] = {}
     formats: dict[str, list[tuple[int, str]]] = {}
     merged: dict[str, list[list[int]]] = {}
     for message in messages:
         merged.update(message.get("merged", {}))
         formats.update(message.get("formats", {}))
         struck.update(message.get("struck", {}))
+        errors.update(message.get("errors", {}))
         hidden_sheets.update(message.get("hidden_sheets", ()))
         names = tuple(message.get("sheets", names))
         if "sheet" in message:
@@ -316,7 +345,7 @@ def _build_source(path: Path, messages: Iterable[dict[str, Any]]) -> ImportSourc
         report_progress(message.get("done", 0))
     tables: dict[str, RawTable] = {}
     for name, (rows, hidden) in with_checkpoints(sheets.items()):
-        table = build_table(name, enumerate(rows, 1))
+        table = build_table(name, enumerate(rows, 1), errors.get(name, ()))
         number_formats = tuple((column, code) for column, code in formats.get(name, ()))
         table = replace(table, is_hidden=name in hidden_sheets, number_formats=number_formats)
         table = replace(table, merged_ranges=tuple(map(MergedCells._make, merged.get(name, ()))))
@@ -333,6 +362,10 @@ def _note_rows(table: RawTable, numbers: Iterable[int], note: Text) -> RawTable:
     """Add a note that lists some rows, if the table has any of them."""
     wanted = set(numbers)
     rows = [number for number, _ in table.rows if number in wanted] if wanted else []
+    return _with_note(table, rows, note)
+
+
+def _with_note(table: RawTable, rows: Sequence[int], note: Text) -> RawTable:
     if not rows:
         return table
     shown = ", ".join(map(str, rows[:_MAX_ROWS_SHOWN])) + (" …" if len(rows) > _MAX_ROWS_SHOWN else "")

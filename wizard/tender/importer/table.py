@@ -140,6 +140,7 @@ def _parse_list(
         header.status_columns,
         is_fillable=header.is_answerable,
         empty_columns=empty_columns,
+        error_rows=table.error_rows,
         unclassified_titles=tuple(title.text for title in titles.values() if title.is_doubtful),
         proposed_field=lacking if len(empty_columns) == 1 and lacking not in headings else None,
     )
