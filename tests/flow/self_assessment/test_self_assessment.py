@@ -58,7 +58,10 @@ def check_selecting_gives_the_shown_price(selectable: SelectableResult) -> None:
     result = selectable.result
     for entry in (*result.choices, *result.concessions, *result.backups):
         project = selectable.projects[entry.key]
-        assert estimate_price(SIZER.size(project, DAY, offered_only=True)) == entry.estimate, entry.key
+        assessment = SIZER.size(project, DAY, offered_only=True)
+        assert estimate_price(assessment).total_net == entry.estimate.total_net, entry.key
+        if entry not in result.backups:
+            assert make_offer(project, assessment, on=DAY).price_estimate == entry.estimate, entry.key
 
 
 @pytest.mark.parametrize(
@@ -67,14 +70,14 @@ def check_selecting_gives_the_shown_price(selectable: SelectableResult) -> None:
         ("39333", "39,300", "within"),
         ("39999.40", "40,000", "within"),
         ("40000", "40,000", "within"),
-        ("40012", "40,010", "10 EUR over"),
-        ("145149", "145,000", "105,000 EUR over"),
+        ("40012", "40,010", "above"),
+        ("145149", "145,000", "above"),
     ],
 )
 def test_the_verdict_follows_from_the_shown_price(total: str, price: str, verdict: str) -> None:
     estimate = PriceEstimate(Decimal(total), "EUR", Decimal(40_000))
     assert str(estimate.price) == f"about {price} EUR"
-    assert str(estimate.budget_note) == f"{verdict} your budget"
+    assert str(estimate.budget_note) == f"{verdict} your budget of 40,000"
 
 
 def test_rounding_never_crosses_the_budget() -> None:

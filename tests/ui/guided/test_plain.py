@@ -173,7 +173,7 @@ def test_twelve_vms_and_45000_eur_take_eight_inputs_to_a_saved_verdict(customer:
     assert is_in_view(customer, customer.window.view.pages[StepId.DESIGN].backups)
     assert customer.focus().objectName() not in ("choose-basic", "choose-takeover")
     report = " ".join(pdf_text(save_report(customer).read_bytes()).split())
-    assert all(text in report for text in ("45,000 EUR", "can be considerably higher", *prices))
+    assert all(text in report for text in ("45,000 EUR", "the higher figure adds 16", *prices))
     assert {button.state for button in customer.window.view.rail.buttons} == {"done"}
 
 

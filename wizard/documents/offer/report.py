@@ -43,7 +43,7 @@ from wizard.documents.offer.plain_language import (
 from wizard.documents.offer.prerequisites import prerequisite_blocks
 from wizard.documents.offer.price import caveat_blocks, licence_notes, licence_pointer
 from wizard.documents.offer.scope import excluded_items, scope_lists
-from wizard.documents.offer.self_assessment import estimated_price_box, price_estimate
+from wizard.documents.offer.self_assessment import estimated_price_box
 from wizard.documents.offer.source import DocumentSource
 from wizard.documents.offer.titles import eyebrow_text
 from wizard.model.labels.names import join_texts
@@ -220,7 +220,7 @@ def _answers(source: DocumentSource) -> Iterator[tuple[Text, Text]]:
     backup = plain_backup(design)
     dropped = Text("Your budget leaves no second copy.") if design.backup_copy == "dropped" else None
     yield Text("Backups"), join_texts(filter(None, (backup.place, backup.upload or dropped)), ". ")
-    budget = price_estimate(source).budget_net
+    budget = offer.price_estimate.budget_net
     amount = Text("{amount:number} {currency}", amount=budget, currency=offer.currency)
     yield Text("Budget"), Text("no limit") if budget is None else amount
 
