@@ -110,6 +110,8 @@ def _plan_with_overrides(draft: Draft, sizer: Sizer, options: argparse.Namespace
             raise InputFault(*plan.faults)
         write_project(project, options.project, version, draft.shown)
     print_warnings(text.render(locale) for text in (Text("Based on: {basis}", basis=sale.basis), *sale.notes))
+    if sale.seller_warning is not None:
+        print_warnings([sale.seller_warning.render(locale)])
     if changes := plan.changes:
         print_warnings(text.render(locale) for text in (changes.summary, changes.verdict, *changes.details()))
     return plan

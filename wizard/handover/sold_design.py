@@ -8,6 +8,7 @@ from datetime import date
 
 from wizard.engine.revisions.positions import sold_parts
 from wizard.flow.installation.plan import build_handover_plan
+from wizard.flow.offer.sent_sizes import describe_sent_sizes
 from wizard.flow.offers import make_offer
 from wizard.flow.sizing import Sizer
 from wizard.model.delivery.as_built import DeliveredItem
@@ -34,6 +35,8 @@ class SoldOffer:
     """The project that was offered, with the VM names and the current inventory; the offer's own has neither."""
     current: Project | None = None
     """The project as it is today, if the offer is a sent revision."""
+    seller_warning: Text | None = None
+    """About the sizes that the revision keeps. Unlike the notes, it is in none of the customer's documents."""
 
     def plan_handover(self, overrides: Mapping[str, str], sizer: Sizer) -> HandoverPlan:
         """Return the plan for the sold hardware and the current VMs; see :func:`build_handover_plan`."""
@@ -83,7 +86,8 @@ def find_sold_offer(project: Project, sizer: Sizer, on: date) -> SoldOffer:
         template = Text("offer {number}, revision {label} of {day}, sent")
     basis = template.filled(number=sent.number, label=sent.label, day=sent.date)
     named = sent.asked.model_copy(update={"inventory": project.inventory})
-    return SoldOffer(offer, basis, goods, tuple(_manual_quantity_notes(offer)), named, project)
+    warning = describe_sent_sizes(project_as_sent(project, sent))
+    return SoldOffer(offer, basis, goods, tuple(_manual_quantity_notes(offer)), named, project, warning)
 
 
 def _sent_offer(project: Project, sent: Revision, sizer: Sizer) -> Offer:

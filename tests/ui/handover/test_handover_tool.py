@@ -1,6 +1,7 @@
 """The hand-over tool: editing addresses with undo, writing the folder and comparing a built cluster."""
 
 from dataclasses import replace
+from pathlib import Path
 
 import pytest
 
@@ -10,6 +11,7 @@ from tests.support.handover.migration import TYPED, named, plan_for, sent_projec
 from tests.support.ui import fakes
 from tests.support.ui.tool_scenes import wait_for_tool
 from wizard.app import build_services
+from wizard.persistence.projects import read_project
 from wizard.ui.handover.entries import VALUE_COLUMN
 from wizard.ui.handover.tool import CHANGES_PAGE, WAVES_PAGE
 from wizard.ui.handover.waves import WAVE_COLUMN
@@ -37,6 +39,15 @@ def open_handover_tool(person, name):
     person.press("Ctrl+Shift+H")
     wait_for_tool(person.window.tools.current)
     return person.window.tools.current
+
+
+def test_the_seller_is_warned_of_a_revision_that_took_memory_from_databases(person):
+    person.session.open(
+        read_project(Path(__file__).parents[2] / "data/releases/ca9aae99/sent-as-used.rackwright"), None
+    )
+    notice = open_handover_tool(person, "").sizes_notice
+    assert notice.isVisible()
+    assert "156 GiB instead of 384 GiB" in notice.accessibleName()
 
 
 def edit_entry(person, key, text):

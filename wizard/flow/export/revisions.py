@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
+from wizard.engine.requirements.usage_sizing import leaves_shrinking_open
 from wizard.flow.offer.currency import at_prices_of, with_entered_currency
 from wizard.flow.offer.revision_labels import is_last_sent_offer
 from wizard.flow.offer.schedule_options import with_current_options
@@ -79,6 +80,7 @@ def freeze_revision(project: Project, offer: Offer, language: Language) -> Proje
         promised=promised_figures(offer.sized),
         has_mail_gateway_vms=bool(project.mail_gateways) and not project.own_mail_gateway_hosts,
         encrypts_backups=offer.sized.encrypts_backups,
+        spares_databases=leaves_shrinking_open(project.workload),
         ups=tuple(location.ups.units for location in offer.sized.locations if location.ups),
         result=result_of(offer_with_drill_results(offer), [languages.language(code) for code in languages.LANGUAGES]),
         indicative=offer.assessment.catalogue_indicative,

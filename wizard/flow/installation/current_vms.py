@@ -17,7 +17,7 @@ from wizard.engine.requirements.defaults import resolve_answers
 from wizard.flow.sizing import Sizer
 from wizard.model.delivery.handover import Installation
 from wizard.model.delivery.vm_changes import CapacityCheck, Fit, VmChange, WorkloadChanges
-from wizard.model.inputs.project import Project
+from wizard.model.inputs.project import Project, Revision
 from wizard.model.inputs.site_settings import branch_count, default_site_name, further_clusters, with_main_clusters
 from wizard.model.inputs.workload import GuestGroup
 from wizard.model.labels.names import abbreviate_names
@@ -45,10 +45,10 @@ class CurrentVms:
     problems: tuple[Text, ...]
     """The sites and branches for which no node was sold."""
 
-    def answers(self, sold: Answers, rules: Rulebook) -> Answers:
+    def answers(self, sold: Answers, rules: Rulebook, sent: Revision | None) -> Answers:
         """Return the answers for these VMs. A site keeps its role, even if it has gained or lost all its VMs."""
         return replace(
-            resolve_answers(self.project, rules),
+            resolve_answers(self.project, rules, sent=sent),
             sites=sold.sites,
             occupied=sold.occupied,
             main_site=sold.main_site,

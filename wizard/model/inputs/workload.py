@@ -127,7 +127,7 @@ class GuestGroup(InputModel):
     measured: Measured | None = None
     """Measured usage, which applies if ``workload.size_by`` is ``measured``."""
     keeps_memory: bool = False
-    """Whether ``workload.shrink_memory: true`` leaves these VMs as they are, as it does those with SQL Server."""
+    """Whether sizing by usage leaves these VMs their memory, as it does for those with SQL Server."""
     software: Annotated[tuple[Software, ...], Field(max_length=10)] = ()
     """Software that is licensed per core; see ``licences``."""
     gpu: GpuNeed | None = Field(default=None, exclude_if=not_)
@@ -177,7 +177,7 @@ class Workload(InputModel):
     shrink_memory: bool | None = None
     """Whether sizing by usage gives VMs less memory: their usage plus the headroom, rounded up to whole GiB.
 
-    If unset, all measured VMs shrink, even databases, and nothing is rounded.
+    Databases always keep their memory. If unset, the other measured VMs shrink, and nothing is rounded.
     """
 
     @field_validator("as_of")

@@ -56,6 +56,9 @@ class HandoverTool(ToolDialog):
         session = self.session
         self.basis = create_label("", "heading", wrap=True)
         self.add_section(self.basis)
+        self.sizes_notice = Notice()
+        self.sizes_notice.hide()
+        self.add_section(self.sizes_notice)
         self.changes_notice = Notice()
         self.add_section(self.changes_notice)
         self.add_section(self._build_tabs())
@@ -187,6 +190,7 @@ class HandoverTool(ToolDialog):
         self._sold = sale
         self._sold_project = base_project
         self.basis.setText(tr("Basis: {basis}", basis=sale.basis) if sale else tr("There is nothing to hand over."))
+        self.sizes_notice.show_warning(tr("Memory"), localise(sale.seller_warning if sale else None))
         self.model.plan = plan if isinstance(plan, HandoverPlan) else None
         self.waves.show_plan(self.model.plan)
         self._show_changes(self.model.plan.changes if self.model.plan else None)

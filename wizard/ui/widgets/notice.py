@@ -46,3 +46,9 @@ class Notice(QFrame):
             widget.setVisible(bool(content))
         self._source.show_sources(("", source))
         self.glossary_button.set_texts(*terms)
+
+    def show_warning(self, heading: str, text: str) -> None:
+        """Show a warning, or hide the notice if the text is empty."""
+        if text:
+            self.set_message("warning", heading, text)
+        self.setVisible(bool(text))

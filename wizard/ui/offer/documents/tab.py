@@ -13,6 +13,7 @@ from PySide6.QtWidgets import QBoxLayout, QHBoxLayout, QVBoxLayout, QWidget
 from wizard.flow.export_options import FileKind, describe_missing_offer
 from wizard.flow.offer.open_points import CHECK_PRICES, OpenPoint, cheaper_parts_point, in_row_order, open_points
 from wizard.flow.offer.revision_labels import is_renewable
+from wizard.flow.offer.sent_sizes import describe_sent_sizes
 from wizard.model.inputs.project import Project
 from wizard.model.labels.names import join_with_and
 from wizard.model.sales.offer import Offer
@@ -32,6 +33,7 @@ from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import localise, tr
 from wizard.ui.theme import SCROLL_BAR_WIDTH
 from wizard.ui.widgets.base import set_button_text
+from wizard.ui.widgets.notice import Notice
 from wizard.ui.widgets.scroll import ScrollColumn, lay_out_now
 from wizard.ui.widgets.tab_order import set_visual_tab_order
 
@@ -77,6 +79,9 @@ class DocumentsTab(OfferTab):
         cards = QVBoxLayout(content)
         cards.setContentsMargins(0, 0, 0, 0)
         cards.setSpacing(12)
+        self.sizes_notice = Notice()
+        self.sizes_notice.hide()
+        cards.addWidget(self.sizes_notice)
         cards.addWidget(self.files)
         cards.addWidget(self.card)
         cards.addStretch(1)
@@ -247,6 +252,7 @@ class DocumentsTab(OfferTab):
         self.footer.draft_button.setVisible(self._is_offer and not self._is_renewal)
         self.footer.draft_button.setEnabled(can_write)
         self.footer.show_points(self.points, hint)
+        self.sizes_notice.show_warning(tr("Memory"), localise(describe_sent_sizes(self.session.project)))
 
     def show_task(self, status: str) -> None:
         """Show a file operation in the footer, and start no second one."""
