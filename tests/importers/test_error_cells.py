@@ -10,6 +10,7 @@ from tests.support.importers import books
 from tests.support.questionnaires import fill_questionnaire, returned_project
 from tests.support.tender.schedules import TOWN_POSITIONS, read_form, write_town_form
 from wizard.flow.inventory.pasting import PastedTable
+from wizard.importers.price_list import open_price_list
 from wizard.importers.read_inventory import import_files
 from wizard.model.imported.inventory import Inventory
 from wizard.tender.answers import describe_unread_parts
@@ -70,6 +71,18 @@ def test_a_row_of_errors_is_named_although_nothing_is_left_of_it(tmp_path):
     inventory = import_files([write_table(tmp_path / "list.csv", rows)])
     assert [vm.name for vm in inventory.guests] == ["dc1", "web1"]
     assert NOTE in [entry.text for entry in inventory.audit]
+
+
+@pytest.mark.slow
+def test_an_error_on_a_further_sheet_of_a_price_list_is_named(tmp_path):
+    header = ["Part", "List price"]
+    sheets = {
+        "Servers": [header, ["am5-1u", 2000], ["epyc-4245p", 337], ["epyc-4345p", 420]],
+        "Memory": [header, ["ram-udimm-32", 350], ["ram-udimm-48", "#WERT!"]],
+    }
+    opened = open_price_list(books.write_workbook(tmp_path / "prices.xlsx", sheets))
+    assert [cells for row, cells in opened.cells if row in opened.error_rows] == [["ram-udimm-48", ""]]
+    assert f"Memory: {NOTE}" in map(str, opened.notes)
 
 
 def test_a_pasted_error_is_an_empty_cell():

@@ -3,6 +3,7 @@
 from datetime import date
 from unittest.mock import patch
 
+import openpyxl
 import pytest
 
 from tests.support.prices.partner_files import read_quote
@@ -98,7 +99,7 @@ def read_rows(tmp_path, price_headings, rows):
         (["Unit price"], lambda n, unit: [unit], []),
         (["Ext. Price (USD)"], lambda n, unit: [n * unit], []),
         (["Unit price"], lambda n, unit: [unit], ["Total", "", 51, sum(row[3] for row in PRICED)]),
-        (["Unit price", "Ext. Price"], lambda n, unit: ["#REF!" if unit == 900 else unit, n * unit], []),
+        (["Unit price", "Ext. Price"], lambda n, unit: ["tbd" if unit == 900 else unit, n * unit], []),
         (["Price"], lambda n, unit: [unit], ["Subtotal:", "", "", 3 * ONE_SERVER]),
         (["Unit Price", "Total"], lambda n, unit: [f"${unit:,.2f}", f"${n * unit:,.2f}"], ["", "", "", "Total", 57000]),
         (["List Price", "Discount %"], lambda n, unit: [2 * unit, 50], []),
@@ -120,6 +121,17 @@ def test_a_total_shows_that_plain_prices_are_those_of_whole_rows(tmp_path):
 def test_options_are_not_added_up_without_the_price_of_their_server(tmp_path):
     quote = read_rows(tmp_path, ["Unit price"], [(*PRICED[0][:3], "#DIV/0!"), *PRICED[1:]])
     assert (quote.unit_net, quote.contents) == (None, ())
+
+
+@pytest.mark.slow
+def test_a_real_error_cell_is_no_price_of_zero_either(tmp_path):
+    book = openpyxl.Workbook()
+    for row in ((*HEADINGS, "Unit price"), (*PRICED[0][:3], "#DIV/0!"), *PRICED[1:]):
+        book.worksheets[0].append(row)
+    book.save(tmp_path / "quote.xlsx")
+    quote = read_server_quote(tmp_path / "quote.xlsx")
+    assert quote.unit_net is None
+    assert "spreadsheet error" in str(quote.notes[0])
 
 
 def test_priced_rows_may_count_per_server_or_be_summed_in_the_servers_row(tmp_path):

@@ -109,8 +109,9 @@ def read_rows(table: PriceTable, yearly: Container[str] = (), on: date | None = 
     A period of validity counts from ``on`` if the file has no date.
     """
     reader = _RowReader(table)
-    for _, cells in with_checkpoints(table.cells):
-        reader.read(cells)
+    error_rows = set(table.error_rows)
+    for number, cells in with_checkpoints(table.cells):
+        reader.read(cells, has_error=number in error_rows)
     text = "\n".join((*map(" ".join, (*table.surroundings, table.headings)), *reader.other_text))
     # A summary outside the table may cover more than the table's own sum does.
     summary = list(filter(None, map(labelled_amount, table.surroundings)))
@@ -198,9 +199,9 @@ class _RowReader:
         self._usual_currency = table.proposed.currency or read_terms(table, table.proposed, ()).currency
         self.outside_items = [" ".join(cells) for cells in table.surroundings]
 
-    def read(self, cells: Sequence[Cell]) -> None:
+    def read(self, cells: Sequence[Cell], *, has_error: bool) -> None:
         fields = {name: cells[column] for name, column in self._columns.items() if column < len(cells)}
-        row = _parse_row(fields, self._usual_currency)
+        row = _parse_row(fields, self._usual_currency, has_error=has_error)
         stated = labelled_amount(cells)
         if row.amount and row.lines and (stated is None or stated.amount != row.amount or not stated.label):
             stated = labelled_amount([row.text, fields["extended"]])  # the amount is not in the last column
@@ -323,7 +324,7 @@ def _is_adjustment(label: str) -> bool:
     return bool(QUOTE_PATTERNS["charge"].search(label) or QUOTE_PATTERNS["discount"].search(label))
 
 
-def _parse_row(fields: Mapping[PriceField, Cell], usual_currency: str | None) -> QuoteRow:
+def _parse_row(fields: Mapping[PriceField, Cell], usual_currency: str | None, *, has_error: bool) -> QuoteRow:
     texts = dict(zip(fields, column_texts(list(fields.values())), strict=True))
     prices = [texts[name] for name in (*MONEY_FIELDS, "extended") if texts.get(name)]
     quantity = parse_quantity(fields.get("quantity", ""))
@@ -331,6 +332,8 @@ def _parse_row(fields: Mapping[PriceField, Cell], usual_currency: str | None) ->
     amount = parse_amount(fields.get("extended", "")) or None
     is_bracketed = any(text.startswith(("(", "[")) and parse_amount(text) for text in prices)
     unreadable = [text for text in prices if parse_amount(text) is None and not QUOTE_PATTERNS["free"].search(text)]
+    # A row without a price is included in another one, but a price that was an error is unknown.
+    has_lost_price = has_error and not prices
     number = texts.get("number") or texts.get("part", "")
     has_part_number = "text" in texts and not _POSITION.fullmatch(number)
     return QuoteRow(
@@ -341,7 +344,7 @@ def _parse_row(fields: Mapping[PriceField, Cell], usual_currency: str | None) ->
         amount=amount,
         currency=named_currency(" ".join((texts.get("currency", ""), *prices)), usual_currency),
         is_optional=is_bracketed or quantity == 0,
-        has_unreadable_price=bool(unreadable) and not (price or amount),
+        has_unreadable_price=(bool(unreadable) or has_lost_price) and not (price or amount),
     )
 
 
