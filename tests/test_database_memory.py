@@ -7,6 +7,7 @@ import pytest
 
 from tests.support.importers import books
 from wizard import cli
+from wizard.cli.summary import describe_quoted_total
 from wizard.engine.requirements.defaults import resolve_answers
 from wizard.flow.export.revisions import freeze_revision
 from wizard.flow.offer.revision_labels import with_next_revision
@@ -73,6 +74,13 @@ def test_a_draft_tells_the_seller_that_its_total_has_moved():
     assert warning.seller_only
     assert f"to {total:,.0f} EUR" in str(warning.text)
     assert not moved_total_warnings(with_answers(DRAFT, {"workload.shrink_memory": True}))
+
+
+@pytest.mark.slow
+def test_a_quote_repeats_the_warning():
+    assessment = SIZER.size(DRAFT, DAY, offered_only=True)
+    (text,) = describe_quoted_total(make_offer(DRAFT, assessment, on=DAY), assessment)
+    assert "changes the total from" in str(text)
 
 
 @pytest.mark.slow

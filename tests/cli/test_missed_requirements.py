@@ -69,7 +69,7 @@ def test_budget_that_the_discounted_offer_meets_is_not_reported():
         OVER_BUDGET, {"budget.net": offer_of(with_answers(OVER_BUDGET, {"budget.net": None})).total_net}
     )
     assert "Not met" not in terminal_text(project)
-    assert "within your budget" in str(offer_document(offer_of(project), ENGLISH, edition="self-assessment").blocks)
+    assert "close to your budget" in str(offer_document(offer_of(project), ENGLISH, edition="self-assessment").blocks)
 
 
 def test_sellers_offer_neither_prints_the_budget_nor_claims_to_meet_it():

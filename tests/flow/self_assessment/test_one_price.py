@@ -48,7 +48,7 @@ def test_the_choices_keep_the_trade_offs_of_a_raised_budget():
 
 def test_other_servers_are_a_separate_option_that_fits_the_budget_and_says_so():
     result = choices_of(company(65_000)).result
-    assert not result.backups[0].estimate.fits
+    assert result.backups[0].estimate.total_net > 65_000
     (way,) = result.concessions
     assert way.estimate.fits
     assert way.column.estimate == way.estimate
@@ -73,7 +73,7 @@ def test_money_that_a_choice_leaves_can_buy_better_equipment():
     single = click(tight, choices_of(tight), "basic")
     selectable = choices_of(single)
     assert selectable.result.budget_effect is None
-    assert str(selectable.result.upgrade_note).endswith("better equipment, for about 40,200 EUR in all.")
+    assert str(selectable.result.upgrade_note).endswith("better equipment, for 40,200 to 45,900 EUR in all.")
     assert choices_of(click(single, selectable, "upgrade")).result.selected.note is None
 
 

@@ -234,7 +234,7 @@ def test_a_short_budget_is_told_the_lowest_price_of_its_choice() -> None:
     assert str(result.shortfall) == "Your choice is about 19,500 EUR over your budget."
     assert list(map(str, result.budget_advice)) == [
         "With smaller reserves, it costs about 38,700 EUR.",
-        "“No automatic restart” fits your budget with trade-offs.",
+        "“No automatic restart” comes close to your budget with trade-offs.",
     ]
     assert [str(note) for note in result.selected.price_notes] == ["From 38,700 with smaller reserves"]
     raised = choices_for(selectable.projects["cheapest"]).result.selected

@@ -62,6 +62,12 @@ def global_rect(widget: QWidget) -> QRect:
     return QRect(widget.mapToGlobal(QPoint()), widget.size())
 
 
+def lower_figure(customer: Person) -> str:
+    """Return where the result's range starts, worded as in a column."""
+    lowest, _ = customer.found(QLabel, "estimated-price").text().split(" to ")
+    return f"about {lowest} EUR"
+
+
 def test_each_answer_updates_the_running_estimate(customer: Person) -> None:
     assert estimate_text(customer) == ""
     customer.go(StepId.WORKLOAD)
@@ -81,10 +87,10 @@ def test_each_answer_updates_the_running_estimate(customer: Person) -> None:
     customer.press("Ctrl+Z")
     customer.press("Ctrl+Z")
     assert estimate_text(customer) == first
-    # The estimate shows exactly the price of the result page.
+    # The estimate shows exactly the lower figure of the result page.
     customer.go(StepId.DESIGN)
     customer.wait()
-    assert customer.found(QLabel, "estimated-price").text() in first
+    assert lower_figure(customer) in first
     assert not [label for label in customer.window.findChildren(price_line.EstimateLabel) if label.isVisible()]
 
 
@@ -192,7 +198,7 @@ def test_a_choice_changes_the_project(customer: Person) -> None:
     for key, price in zip(("basic", "takeover"), prices, strict=False):
         customer.click(customer.found(QPushButton, f"choose-{key}"))
         assert show_choices(customer)[:2] == prices[:2]
-        assert customer.found(QLabel, "estimated-price").text() == price
+        assert lower_figure(customer) == price
         assert verdict.isVisible() == (key == "takeover")
     fit = customer.found(QPushButton, "choose-cheapest")
     assert fit.text() == "Fit to budget"

@@ -7,6 +7,7 @@ and a sent revision keeps the sizes that it offered.
 from __future__ import annotations
 
 from dataclasses import replace
+from typing import Final
 
 from wizard.engine.evaluation.checks import sort_by_severity
 from wizard.engine.requirements.context import build_finding
@@ -27,6 +28,8 @@ from wizard.model.results.design import Design
 from wizard.model.values.judgement import Level
 from wizard.model.values.rulebook import Rulebook
 from wizard.model.values.text import Text
+
+MOVED_TOTAL_KEY: Final = "default.reserve_percent/databases"
 
 
 def describe_shrunk_databases(sent: Revision, rules: Rulebook) -> Text | None:
@@ -70,7 +73,7 @@ def with_moved_total_warning(pricer: ChangePricer, rules: Rulebook) -> Assessmen
         now=assessment.offer_total_net,
         currency=assessment.currency,
     )
-    warning = replace(build_finding(Level.WARNING, "default.reserve_percent/databases", text, rules), seller_only=True)
+    warning = replace(build_finding(Level.WARNING, MOVED_TOTAL_KEY, text, rules), seller_only=True)
 
     def with_warning(design: Design) -> Design:
         if design is not chosen:
