@@ -3,6 +3,7 @@
 import json
 from dataclasses import replace
 from datetime import date
+from pathlib import Path
 
 import pytest
 from PySide6.QtWidgets import QPushButton
@@ -79,3 +80,14 @@ def test_sent_hardware_changes_only_when_the_user_asks(open_window):
     person.wait()
     assert person.session.make_offer().total_net < repriced.total_net
     assert "Revision B is a draft." in person.words()
+
+
+def test_a_sent_revision_that_took_memory_from_databases_warns_the_seller(open_window):
+    person = open_window(replace(build_services(), today=lambda: date(2027, 1, 6), write_pdf=write_pdf))
+    person.session.open(
+        read_project(Path(__file__).parents[2] / "data/releases/ca9aae99/sent-as-used.rackwright"), None
+    )
+    person.go(StepId.OFFER)
+    person.wait()
+    open_documents(person)
+    assert "instead of 384 GiB" in person.words()
