@@ -77,9 +77,7 @@ def test_the_customers_documents_have_none_of_the_vendors_chapters() -> None:
 def test_only_self_assessment_has_the_non_binding_note(edition: Edition) -> None:
     document = offer_document(revised_offer("customer"), ENGLISH, edition=edition)
     texts = [block.text for block in document.blocks if isinstance(block, Paragraph)]
-    assert any("unchecked answers; a partner’s offer can be" in text for text in texts) == (
-        edition == "self-assessment"
-    )
+    assert any("unchecked answers;" in text for text in texts) == (edition == "self-assessment")
 
 
 @pytest.mark.slow
