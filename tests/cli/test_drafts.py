@@ -49,14 +49,15 @@ def test_size_asks_and_both_flags_give_the_totals_that_it_names(run, deal):
     asked = run("size", "--json")
     kept = run("size", "--json", "--keep-hardware")
     new = run("size", "--json", "--new-design")
-    assert total_of(kept) == deal.total != total_of(new) == total_of(asked)
+    assert total_of(asked) == total_of(kept) == deal.total != total_of(new)
     assert f"--keep-hardware ({deal.total:,.0f} EUR) or --new-design ({total_of(new):,.0f} EUR)" in asked.stderr
     assert (asked.returncode, kept.stderr, new.stderr) == (0, "", "")
 
 
-def test_an_answer_on_the_command_line_is_an_edit_but_a_title_is_not(run):
+def test_only_a_requirement_on_the_command_line_ends_the_record(run):
     assert QUESTION not in run("size", "--brief", "--set", "workload.groups.0.count=25").stderr
-    assert QUESTION in run("size", "--brief", "--set", "title=Platform").stderr
+    for answer in ("title=Platform", "offer.discount_percent=2", "customer.country=DE"):
+        assert QUESTION in run("size", "--brief", "--set", answer).stderr
 
 
 def test_an_offer_is_sent_only_with_an_answer(run, deal, tmp_path):

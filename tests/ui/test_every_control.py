@@ -20,7 +20,6 @@ from wizard.model.inputs.answers import with_answer
 from wizard.model.values.text import Text
 from wizard.persistence.projects import read_project
 from wizard.ui.runtime.worker import Worker
-from wizard.ui.state.pricer import BackgroundPricer
 
 MAX_LIST_ENTRIES = 4
 """Only this many entries are selected in long lists, such as countries and rules."""
@@ -91,12 +90,6 @@ class ControlWalker:
         assert wait_while(lambda: any(isValid(worker) and worker.busy for worker in workers))
         self.person.rest()
 
-    def finish_waiting_clicks(self):
-        """A click on a choice without a price changes the project when that price arrives."""
-        pricers = self.person.window.findChildren(BackgroundPricer)
-        assert wait_while(lambda: any(isValid(pricer) and pricer.busy for pricer in pricers))
-        self.settle()
-
 
 def choose_from_menu():
     """Select the first entry of a button's menu, which runs its own event loop."""
@@ -148,7 +141,6 @@ def test_no_control_raises(person, caplog, example, mode, steps):
             walker.page(step)
     finally:
         menu_timer.stop()
-    walker.finish_waiting_clicks()
     person.session.documents.set_order(kinds=("pdf", "xlsx"))
     if not person.session.plain:
         person.open_document()

@@ -1,4 +1,4 @@
-"""Give a saved draft the hardware that it showed, as the window does, or ask about its new design."""
+"""Give a saved draft the hardware that it showed, as the window does, and ask about a new design."""
 
 from __future__ import annotations
 
@@ -6,7 +6,6 @@ import argparse
 from typing import TYPE_CHECKING, NamedTuple
 
 from wizard.cli.terminal import print_warnings
-from wizard.flow.project.text_edits import is_text_edit
 from wizard.model.inputs.project import Project
 from wizard.model.inputs.shown_design import ProjectFile, ShownDesign
 from wizard.model.values.faults import InputFault
@@ -23,6 +22,15 @@ class Draft(NamedTuple):
     project: Project
     shown: ShownDesign | None = None
     question: HardwareQuestion | None = None
+    unanswered: Project | None = None
+    """The project without the kept parts that give the earlier hardware, while the question is open."""
+
+    def file_with(self, edited: Project) -> ProjectFile:
+        """Return what to save after an edit that keeps the hardware. It leaves the question open."""
+        from wizard.flow.project.stored_hardware import with_hardware_of
+
+        project = edited if self.unanswered is None else with_hardware_of(self.unanswered, edited)
+        return ProjectFile(project, self.shown)
 
     def report_question(self, options: argparse.Namespace, language: Language) -> None:
         """Print the open question, if there is one."""
@@ -36,17 +44,19 @@ class Draft(NamedTuple):
 
 
 def continued_draft(stored: ProjectFile, project: Project, sizer: Sizer, options: argparse.Namespace) -> Draft:
-    """Return the draft for a file. ``project`` is its project after the flags, which end the record if they edit it."""
+    """Return the draft for a file. ``project`` is its project after the flags; a new requirement ends the record."""
     if stored.shown is None:
         return Draft(project)
-    if project != stored.project and not is_text_edit(stored.project, project):
-        return Draft(project)
     from wizard.flow.drafts.files import continue_stored_draft
-    from wizard.flow.drafts.record import has_recorded_hardware
+    from wizard.flow.drafts.record import has_recorded_hardware, keeps_record
 
+    if not keeps_record(stored.project, project):
+        return Draft(project)
     draft = continue_stored_draft(project, stored.shown, sizer, options.on, options.keeps_hardware)
+    if draft.question is not None:
+        return Draft(draft.project, stored.shown, draft.question, project)
     is_as_shown = has_recorded_hardware(draft.assessment, stored.shown)
-    return Draft(draft.project, stored.shown if is_as_shown else draft.record, draft.question)
+    return Draft(draft.project, stored.shown if is_as_shown else draft.record)
 
 
 def _ask(question: HardwareQuestion) -> Text:

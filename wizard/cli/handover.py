@@ -108,7 +108,8 @@ def _plan_with_overrides(draft: Draft, sizer: Sizer, options: argparse.Namespace
         plan = sale.plan_handover(project.handover, sizer)
         if plan.faults:
             raise InputFault(*plan.faults)
-        write_project(project, options.project, version, draft.shown)
+        saved = draft.file_with(project)
+        write_project(saved.project, options.project, version, saved.shown)
     print_warnings(text.render(locale) for text in (Text("Based on: {basis}", basis=sale.basis), *sale.notes))
     if sale.seller_warning is not None:
         print_warnings([sale.seller_warning.render(locale)])

@@ -98,7 +98,8 @@ def prepare_project(
         bid = confirm_answers(bid, confirmed, draft.hardware, draft.proofs)
         bid = _with_copies(bid, requirement_list, service.refresh_answers(bid, draft), options.copy_figure)
     if is_saved and (answered := with_items_of(bid, with_answers_of(bid, project))) != project:
-        write_project(answered, options.project, version, stored.shown)
+        saved = stored.file_with(answered)
+        write_project(saved.project, options.project, version, saved.shown)
     return bid
 
 

@@ -38,19 +38,20 @@ def test_a_dearer_processor_stays_up_to_three_percent(excess, reason):
     kept = draft.answered(keeps_hardware=True)
     assert kept.assessment.offer_total_net == deal.total + processors * surcharge
     if reason is not None:
-        assert draft.assessment.offer_total_net == searched.offer_total_net
+        assert draft.assessment.offer_total_net == kept.assessment.offer_total_net
+        assert f"would now cost only {searched.offer_total_net:,.0f} EUR" in str(draft.question.describe())
         assert draft.record == record_of(deal), "the question stays open"
         assert draft.answered(keeps_hardware=False).record.total_net == searched.offer_total_net
 
 
-def test_the_sellers_own_parts_win_over_an_example_price():
+def test_the_sellers_own_parts_are_offered_beside_the_earlier_hardware():
     deal = small_deal()
     draft = reopened(deal, with_other_own_processors(deal))
     assert draft.question.reason == "prices"
     assert (
-        nodes_of(draft.question.keeping.design).cpus
+        nodes_of(draft.assessment.chosen).cpus
         == nodes_of(deal.design).cpus
-        != nodes_of(draft.assessment.chosen).cpus
+        != nodes_of(draft.answered(keeps_hardware=False).assessment.chosen).cpus
     )
     assert f"{round(deal.total):,} EUR" in str(draft.question.describe())
 
@@ -97,11 +98,3 @@ def test_a_total_with_a_purchase_price_is_not_recorded():
 
 def test_a_sent_revision_needs_no_record():
     assert record_of(deal_of(8).send()) is None
-
-
-def test_earlier_hardware_at_its_old_price_is_not_said_to_cost_more():
-    deal = small_deal()
-    question = reopened(deal, with_dearer_processor(deal, 10_000)).question
-    assert "would now cost" in str(question.describe())
-    unchanged = question.earlier.model_copy(update={"total_net": question.keeping.assessment.offer_total_net})
-    assert "it costs much less than the earlier hardware" in str(replace(question, earlier=unchanged).describe())

@@ -40,6 +40,7 @@ from wizard.persistence.sent_files import restore_sent_files
 from wizard.process import run_in_process
 from wizard.tender.service import TenderService
 from wizard.ui.files.dialogs import ConflictChoice, Dialogs, UnsavedChoice
+from wizard.ui.runtime.worker import repaint_while
 from wizard.ui.state.services import Services
 
 
@@ -288,6 +289,10 @@ class Answers(Dialogs):
 
     def show_errors(self, parent: Any, title: str, lines: tuple[str, ...]) -> None:
         self.shown_faults.append((title, lines))
+
+    def wait_while(self, parent: Any, is_behind: Callable[[], bool]) -> bool:
+        repaint_while(is_behind)
+        return True
 
     def show_bug_report(self, parent: Any, details: str) -> None:
         self.reports.append(details)

@@ -1,7 +1,7 @@
 """A seeded walk through a seller's days in the real window. Each night, one thing changes around the drafts.
 
-The law: a draft that nobody has edited shows the hardware that it showed last. Otherwise a notice says so, and one
-click brings that hardware back. The terminal gives the window's total.
+The law: a draft that nobody has edited shows the hardware that it showed last. If that has a blocker, a notice says
+so, and one click brings it back. The terminal gives the window's total.
 """
 
 import json
@@ -227,6 +227,7 @@ class SellersDays:
         button = self._keep_button()
         verdict = "same" if button is None else "told"
         if button is not None:
+            assert self.session.memory.question.reason == "blocker" or self._hardware() == earlier, place
             announced = self.session.memory.question.keeping.total_net
             self._click(button)
             assert self.session.offer_total() == announced, place

@@ -1,5 +1,7 @@
 """The window keeps a draft's hardware, or asks above all steps."""
 
+import json
+
 import pytest
 from PySide6.QtWidgets import QPushButton
 
@@ -49,7 +51,9 @@ def edit(person, answers):
 @pytest.mark.parametrize("name", ["keep-earlier-design", "use-new-design"])
 def test_either_answer_is_one_undo_step(person, deal, tmp_path, name):
     reopen(person, deal, with_other_own_processors(deal), tmp_path)
-    new_total = person.session.offer_total()
+    new_total = person.session.memory.question.new.assessment.offer_total_net
+    assert person.session.offer_total() == deal.total != new_total
+    assert f"{new_total:,.0f} EUR" in person.window.content.hardware_question.label.text()
     assert f"{deal.total:,.0f} EUR" in person.window.content.hardware_question.label.text()
     assert not person.session.dirty
     person.click(person.found(QPushButton, name))
@@ -58,7 +62,7 @@ def test_either_answer_is_one_undo_step(person, deal, tmp_path, name):
     assert (person.session.offer_total(), is_asked(person), person.session.dirty) == (expected, False, True)
     person.session.undo()
     person.wait()
-    assert (person.session.offer_total(), is_asked(person), person.session.dirty) == (new_total, True, False)
+    assert (person.session.offer_total(), is_asked(person), person.session.dirty) == (deal.total, True, False)
 
 
 def test_saving_and_finalising_do_not_answer_but_an_edit_does(person, deal, tmp_path):
@@ -73,12 +77,30 @@ def test_saving_and_finalising_do_not_answer_but_an_edit_does(person, deal, tmp_
     assert not is_asked(person)
 
 
+def test_a_discount_leaves_the_question_open_and_an_export_names_it(person, deal, tmp_path):
+    reopen(person, deal, with_other_own_processors(deal), tmp_path)
+    for answers in ({"offer.margin_percent": 10}, {"offer.margin_percent": None}, {"customer.country": "DE"}):
+        edit(person, answers)
+        person.wait()
+        assert (is_asked(person), nodes_of(person.session.assessment.chosen)) == (True, nodes_of(deal.design))
+    notices = []
+    person.session.notice.connect(notices.append)
+    person.session.documents.change_selected_order(kinds=("json",))
+    person.window.exports.export()
+    person.wait()
+    assert json.loads(next(tmp_path.glob("out/*.json")).read_bytes())["total_net"] == str(deal.total)
+    assert notices[-1].startswith("The choice of hardware is still open. This draft keeps its hardware")
+
+
 def test_both_designs_stand_side_by_side(person, deal, tmp_path):
     reopen(person, deal, with_other_own_processors(deal), tmp_path)
     person.click(person.found(QPushButton, "compare-earlier-design"))
     dialog = person.window.findChild(EarlierDesignDialog)
     words = person.words(dialog)
-    assert all(f"{total:,.0f}" in words for total in (deal.total, person.session.offer_total()))
+    assert all(
+        f"{total:,.0f}" in words
+        for total in (deal.total, person.session.memory.question.new.assessment.offer_total_net)
+    )
     dialog.reject()
 
 
@@ -133,5 +155,5 @@ def test_the_self_assessment_asks_in_everyday_words_above_its_result(person, dea
     person.go(StepId.OFFER)
     person.session.set_plain(plain=True)
     person.wait()
-    assert person.window.content.hardware_question.label.text().startswith("We now suggest other servers")
+    assert person.window.content.hardware_question.label.text().startswith("These are your earlier servers")
     assert not person.window.view.next_button.isVisible()

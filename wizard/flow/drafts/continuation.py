@@ -1,4 +1,4 @@
-"""Keep the hardware that an unedited draft showed, unless there is a reason to ask about a new design."""
+"""Keep the hardware that an unedited draft showed, and offer a new design if there is a reason for one."""
 
 from __future__ import annotations
 
@@ -26,42 +26,70 @@ KEEP_EARLIER: Final = Text("Keep the earlier hardware")
 USE_NEW: Final = Text("Use the new design")
 _SENTENCES: Final[dict[Reason, Text]] = {
     "blocker": Text("The design has changed, because the earlier hardware ({shown}) no longer meets the rules."),
-    "prices": Text("The design has changed, because you have no prices for some of the earlier hardware ({shown})."),
-    "saving": Text("The design has changed, because the earlier hardware ({shown}) would now cost {now}."),
+    "prices": Text(
+        "This draft keeps its hardware ({shown}), but you have no prices for some of it. A new design costs {new}."
+    ),
+    "saving": Text("This draft keeps its hardware ({shown}), but a new design would now cost only {new}."),
 }
 _EVERYDAY_SENTENCES: Final[dict[Reason, Text]] = {
     "blocker": Text("We now suggest other servers, because the earlier ones ({shown}) are no longer sufficient."),
-    "prices": Text("We now suggest other servers, because the earlier ones ({shown}) have no current price."),
-    "saving": Text("We now suggest other servers, because the earlier ones ({shown}) would now cost {now}."),
+    "prices": Text("These are your earlier servers ({shown}), but some have no current price. Others cost {new}."),
+    "saving": Text("These are your earlier servers ({shown}), but others would now cost only {new}."),
 }
-_CHEAPER: Final = Text("The design has changed, because it costs much less than the earlier hardware ({shown}).")
-_CHEAPER_IN_EVERYDAY_WORDS: Final = Text("We now suggest servers that cost much less than the earlier ones ({shown}).")
 
 
 @dataclass(frozen=True, slots=True)
 class HardwareQuestion:
-    """Why a draft has other hardware than it showed, and the change that brings that hardware back."""
+    """Why a draft could have other hardware than it showed, with both designs."""
 
     earlier: ShownDesign
     reason: Reason
+    new: ChangePricer
     keeping: PricedChange
+    """The change from the new design to the earlier hardware."""
+
+    @property
+    def shows_earlier(self) -> bool:
+        """Whether the earlier hardware is shown and exported until the question is answered."""
+        return self.reason != "blocker"
+
+    @property
+    def replacing(self) -> PricedChange:
+        """The change from the earlier hardware to the new design."""
+        new = self.new
+        return PricedChange(
+            "new-design", USE_NEW, None, new.project, new.assessment, total_before=self.keeping.total_net
+        )
 
     def describe(self, *, in_everyday_words: bool = False) -> Text:
-        """Say that the hardware has changed, why, and what the earlier one cost."""
+        """Say which hardware is shown, what it cost earlier, and why there is a new design."""
         earlier = self.earlier
         shown = Text("as of {day}", day=earlier.date)
         if earlier.total_net is not None:
             shown = Text("{total:estimate} {currency} on {day}")
             shown = shown.filled(total=earlier.total_net, currency=earlier.currency, day=earlier.date)
-        sentences = _EVERYDAY_SENTENCES if in_everyday_words else _SENTENCES
-        if self.reason != "saving":
-            return sentences[self.reason].filled(shown=shown)
-        kept = self.keeping.assessment
-        assert kept is not None
-        if (kept.offer_total_net, kept.currency) == (earlier.total_net, earlier.currency):
-            return (_CHEAPER_IN_EVERYDAY_WORDS if in_everyday_words else _CHEAPER).filled(shown=shown)
-        now = Text("{total:estimate} {currency}", total=kept.offer_total_net, currency=kept.currency)
-        return sentences[self.reason].filled(shown=shown, now=now)
+        sentence = (_EVERYDAY_SENTENCES if in_everyday_words else _SENTENCES)[self.reason].filled(shown=shown)
+        if not self.shows_earlier:
+            return sentence
+        new = self.new.assessment
+        return sentence.filled(
+            new=Text("{total:estimate} {currency}", total=new.offer_total_net, currency=new.currency)
+        )
+
+    def answered(self, *, keeps_hardware: bool) -> ContinuedDraft:
+        """Return the draft with the earlier hardware or with the new design.
+
+        Raises
+        ------
+        InputFault
+            If the earlier hardware cannot be sized any more.
+        """
+        if not keeps_hardware:
+            return ContinuedDraft(self.new.project, self.new.assessment)
+        if self.keeping.fault is not None:
+            raise self.keeping.fault
+        assert self.keeping.assessment is not None
+        return ContinuedDraft(with_chosen_hardware(self.keeping.project), self.keeping.assessment)
 
 
 @dataclass(frozen=True, slots=True)
@@ -73,7 +101,7 @@ class ContinuedDraft:
     assessment: Assessment
     """That of ``project``. If that differs from the project that was sized, it has only the chosen design."""
     question: HardwareQuestion | None = None
-    """Set if the design is a new one."""
+    """Set if the user has to choose between the earlier hardware and a new design."""
 
     @property
     def record(self) -> ShownDesign | None:
@@ -83,20 +111,8 @@ class ContinuedDraft:
         return record_design(self.project, self.assessment)
 
     def answered(self, *, keeps_hardware: bool) -> ContinuedDraft:
-        """Return the draft with the earlier hardware or with the new design.
-
-        Raises
-        ------
-        InputFault
-            If the earlier hardware cannot be sized any more.
-        """
-        if self.question is None or not keeps_hardware:
-            return ContinuedDraft(self.project, self.assessment)
-        keeping = self.question.keeping
-        if keeping.fault is not None:
-            raise keeping.fault
-        assert keeping.assessment is not None
-        return ContinuedDraft(keeping.project, keeping.assessment)
+        """Return the draft without its question; see :meth:`HardwareQuestion.answered`."""
+        return self if self.question is None else self.question.answered(keeps_hardware=keeps_hardware)
 
 
 def size_and_continue(stored: ProjectFile, size: SizeFunction, on: date) -> ContinuedDraft:
@@ -109,7 +125,7 @@ def size_and_continue(stored: ProjectFile, size: SizeFunction, on: date) -> Cont
 
 
 def continue_draft(sized: ChangePricer, earlier: ShownDesign | None) -> ContinuedDraft:
-    """Return a sized draft with the hardware that it showed earlier, or with the question about it."""
+    """Return a sized draft with the hardware that it showed earlier. Only a blocker puts a new design first."""
     if earlier is None or has_recorded_hardware(sized.assessment, earlier):
         return ContinuedDraft(sized.project, sized.assessment)
     # The budget cuts only when it is entered, so even a new design has the earlier trade-offs.
@@ -119,11 +135,11 @@ def continue_draft(sized: ChangePricer, earlier: ShownDesign | None) -> Continue
         return ContinuedDraft(project, new.assessment)
     keeping = _price_keeping(earlier, new)
     reason = _reason_to_ask(earlier, keeping, new)
-    if reason is not None:
-        chosen = replace(keeping, project=with_chosen_hardware(keeping.project))
-        return ContinuedDraft(project, new.assessment, HardwareQuestion(earlier, reason, chosen))
+    question = None if reason is None else HardwareQuestion(earlier, reason, new, keeping)
+    if question is not None and not question.shows_earlier:
+        return ContinuedDraft(project, new.assessment, question)
     assert keeping.assessment is not None
-    return ContinuedDraft(keeping.project, keeping.assessment)
+    return ContinuedDraft(keeping.project, keeping.assessment, question)
 
 
 def _price_keeping(earlier: ShownDesign, new: ChangePricer) -> PricedChange:

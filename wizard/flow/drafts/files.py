@@ -23,14 +23,14 @@ class SizedDraft:
     project: Project
     assessment: Assessment
     question: Text | None
-    """Why the design is not the one that the draft showed; None if it is, or if the question is answered."""
+    """Why there is a new design to choose; None if there is none, or if the question is answered."""
 
 
 def size_draft(path: Path | str, sizer: Sizer, on: date, *, keep_hardware: bool | None = None) -> SizedDraft:
     """Size a project file as the window does: a draft keeps the hardware that it showed when it was saved.
 
-    If there is a reason for a new design, the result has that design and a ``question``. ``keep_hardware`` answers it.
-    The file is not changed.
+    If there is a reason for a new design, the result has a ``question``, which ``keep_hardware`` answers. Until then,
+    it has the earlier hardware, unless that has a blocker. The file is not changed.
 
     Raises
     ------

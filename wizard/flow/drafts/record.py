@@ -9,7 +9,7 @@ from wizard.flow.project.concessions import with_shown_concessions
 from wizard.flow.project.planning_rules import project_rules
 from wizard.flow.project.stored_hardware import offered_hardware, relaxed_rules
 from wizard.model.inputs.project import Project
-from wizard.model.inputs.revisions import is_unchanged_since_sent
+from wizard.model.inputs.revisions import NO_REQUIREMENTS, is_unchanged_since_sent
 from wizard.model.inputs.shown_design import ShownDesign
 from wizard.model.parts.catalogue import Subscription
 from wizard.model.parts.configuration import ClusterConfiguration, Configuration, components_of
@@ -35,6 +35,11 @@ def record_design(project: Project, assessment: Assessment) -> ShownDesign | Non
         drops_backup_copy=lowered.drops_backup_copy,
         concessions=with_shown_concessions(project, assessment).budget.concessions,
     )
+
+
+def keeps_record(before: Project, edited: Project) -> bool:
+    """Return whether an edit keeps a draft's hardware, because it changes no requirement: a name or a discount, say."""
+    return edited.model_copy(update={name: getattr(before, name) for name in NO_REQUIREMENTS}) == before
 
 
 def with_recorded_concessions(project: Project, shown: ShownDesign | None) -> Project:

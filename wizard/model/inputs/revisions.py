@@ -5,7 +5,7 @@ from __future__ import annotations
 from wizard.model.inputs.project import Existing, Project, Revision
 from wizard.model.inputs.workload import Workload
 
-_NO_EFFECT_ON_HARDWARE = frozenset(
+NO_REQUIREMENTS = frozenset(
     (
         "title",
         "customer",
@@ -20,14 +20,14 @@ _NO_EFFECT_ON_HARDWARE = frozenset(
         "customer_answers",
         "handover",
         "inventory",
-        "revisions",
-        "next_revision",
-        "budget",
         "options",
         "unnamed_designs",
         "comparison",
     )
 )
+"""The fields of a project that ask for no hardware."""
+_NO_EFFECT_ON_HARDWARE = NO_REQUIREMENTS | {"revisions", "next_revision", "budget"}
+"""A new budget does not replace hardware that was sent."""
 
 
 def without_revisions(project: Project) -> Project:

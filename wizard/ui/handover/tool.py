@@ -277,7 +277,8 @@ class HandoverTool(ToolDialog):
     def _write_in_background(self, folder: Path, work: Callable[[], tuple[Path, ...]]) -> None:
         def on_written(paths: tuple[Path, ...]) -> None:
             names = abbreviate_names([path.name for path in paths])
-            self.status.setText(tr("Saved in {folder}: {names}", folder=str(folder), names=names))
+            saved = tr("Saved in {folder}: {names}", folder=str(folder), names=names)
+            self.status.setText(self.session.memory.with_open_question(saved))
 
         self.status.clear()
         self._write_job.run(tr("Writing …"), tr("The files cannot be saved."), work, on_written)

@@ -169,6 +169,16 @@ def run_and_wait(function: Callable[[], Any], expected_errors: tuple[type[Fault 
     return results[0]
 
 
+def repaint_while(is_busy: Callable[[], bool]) -> None:
+    """Wait while a condition holds. The window repaints, and takes the user's input afterwards."""
+    loop = QEventLoop()
+    timer = QTimer(interval=_POLL_MS)
+    timer.timeout.connect(loop.quit)
+    timer.start()
+    while is_busy():
+        loop.exec(QEventLoop.ProcessEventsFlag.ExcludeUserInputEvents)
+
+
 def _run_task(
     request_id: int, function: Callable[[], Any], expected_errors: tuple[type[Fault | OSError], ...], stop_event: Event
 ) -> WorkResult:

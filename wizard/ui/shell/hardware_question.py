@@ -1,4 +1,4 @@
-"""The notice above all steps while an unedited draft has other hardware than it showed."""
+"""The notice above all steps while there is a reason to give a draft other hardware than it showed."""
 
 from __future__ import annotations
 
@@ -25,9 +25,9 @@ class HardwareQuestionNotice(QFrame):
         self.compare_link = create_button(tr("Compare both …"), "link", name="compare-earlier-design")
         self.compare_link.clicked.connect(self._compare)
         self.keep_button = create_button("", name="keep-earlier-design")
-        self.keep_button.clicked.connect(session.memory.keep_earlier_hardware)
+        self.keep_button.clicked.connect(lambda: self._answer(keeps_hardware=True))
         self.accept_button = create_button("", name="use-new-design")
-        self.accept_button.clicked.connect(session.memory.use_new_design)
+        self.accept_button.clicked.connect(lambda: self._answer(keeps_hardware=False))
         row = QHBoxLayout(self)
         row.setContentsMargins(24, 6, 16, 6)
         row.setSpacing(8)
@@ -45,11 +45,22 @@ class HardwareQuestionNotice(QFrame):
             self.setAccessibleName(sentence)
             announce(sentence)
         keep = tr("Keep the earlier servers") if is_plain else localise(KEEP_EARLIER)
+        use_new = tr("Use the new ones") if is_plain else localise(USE_NEW)
         can_keep = question.keeping.total_net is not None
-        self.keep_button.setText(f"{keep} · {format_difference(question.keeping)}" if can_keep else keep)
+        # The difference stands on the button that changes the total.
+        if question.shows_earlier:
+            use_new = f"{use_new} · {format_difference(question.replacing)}"
+        elif can_keep:
+            keep = f"{keep} · {format_difference(question.keeping)}"
+        self.keep_button.setText(keep)
         self.keep_button.setEnabled(can_keep)
-        self.accept_button.setText(tr("Use the new ones") if is_plain else localise(USE_NEW))
+        self.accept_button.setText(use_new)
         self.setEnabled(not self._session.busy)
+
+    def _answer(self, *, keeps_hardware: bool) -> None:
+        session = self._session
+        if session.gate.catch_up():
+            session.memory.answer(keeps_hardware=keeps_hardware)
 
     def _compare(self) -> None:
         from wizard.flow.scenarios.alternatives import compare_with_earlier

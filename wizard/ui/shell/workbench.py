@@ -76,13 +76,18 @@ class Workbench(QObject):
         self.exports = ExportController(self.session, self.dialogs, self.files, window)
         self.autosave = Autosave(self.session, window)
         # A folder dialog also returns to the window, and its files must have the prices and terms of the preview.
-        self.own_files = OwnFilesWatch(self.session, lambda: self.files.busy or self.exports.is_asking, self)
+        self.own_files = OwnFilesWatch(self.session, lambda: self.files.busy or self.session.gate.is_held, self)
+        gate = self.session.gate
+        gate.is_writing = self.files.is_writing
+        gate.is_reading_prices = lambda: self.own_files.busy
+        gate.wait_long = lambda is_behind: self.dialogs.wait_while(self.tools.current or window, is_behind)
         self.tools = ToolLauncher(self.session, self.dialogs, actions, window)
         self.drop_overlay = DropOverlay(window)
         self._import_worker = Worker((), self)
         self._import_worker.result_ready.connect(self._on_pages_imported)
         self.session.bug_found.connect(self._on_bug)
         self.session.navigation.import_requested.connect(self.files.read_inventory)
+        self.session.notice.connect(self._show_status)
         self.files.cancelled.connect(self._on_cancelled)
         self.files.saver.notice.connect(self._show_status)
         self.exports.exported.connect(self._on_exported)

@@ -12,6 +12,8 @@ from wizard.flow.configurator.keeping import pricer_of
 from wizard.model.inputs.project import Project
 from wizard.model.results.change_pricing import ChangePricer, PricedChange
 from wizard.ui.runtime.worker import Worker, WorkResult
+from wizard.ui.state.services import error_lines
+from wizard.ui.text.i18n import current_language, localise, tr
 
 if TYPE_CHECKING:
     from wizard.ui.state.open_project import OpenProject
@@ -43,9 +45,11 @@ class ClickQueue(QObject):
         return bool(self._clicks)
 
     def apply_priced(self, change: PricedChange) -> None:
-        """Make the result of a priced change the current project, as one undo step; ignore an outdated one."""
+        """Make the result of a priced change the current project, as one undo step; refuse an outdated one."""
         if self._is_current(change):
             self._apply(change)
+        else:
+            self._report_refusal(tr("The project has changed since it was priced. Check the price, and click again."))
 
     def choose(self, price: Click, known: PricedChange | None = None) -> None:
         """Apply a click after all earlier ones. It is priced in the background, unless its ``known`` price holds."""
@@ -55,6 +59,7 @@ class ClickQueue(QObject):
         self._clicks.append(price)
         if len(self._clicks) == 1:
             self._price_first()
+        self._session.state_changed.emit()
 
     def take_back_last(self) -> None:
         """Forget the last click, which has not been applied yet."""
@@ -62,6 +67,7 @@ class ClickQueue(QObject):
         if not self._clicks:
             self._worker.cancel()
             self._session.assessed.emit()
+        self._session.state_changed.emit()
 
     def clear(self) -> None:
         """Forget all clicks."""
@@ -69,8 +75,13 @@ class ClickQueue(QObject):
         self._worker.cancel()
 
     def _apply(self, change: PricedChange) -> None:
+        if change.fault is not None and change.basis is not None and change.project is change.basis.project:
+            self._report_refusal(localise(change.fault.faults[0]))
         self._session.end_edit()
         self._session.apply_change(change.project, change.title)
+
+    def _report_refusal(self, reason: str) -> None:
+        self._session.notice.emit(tr("Your choice was not applied: {reason}", reason=reason))
 
     def _is_current(self, change: PricedChange) -> bool:
         basis = change.basis
@@ -98,6 +109,8 @@ class ClickQueue(QObject):
         session = self._session
         if result.bug_trace is not None:
             session.bug_found.emit(result.bug_trace)
+        if result.fault is not None:
+            self._report_refusal(" ".join(error_lines(result.fault, current_language())))
         if result.value is None:
             self._clicks.popleft()
         elif result.value[0] is session.project:  # after an edit made meanwhile, the same click is priced again
@@ -110,3 +123,4 @@ class ClickQueue(QObject):
             self._price_first()
         elif not self._sizing.is_due:  # nothing has changed, so the control must show the old state again
             session.assessed.emit()
+            session.state_changed.emit()

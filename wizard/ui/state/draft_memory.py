@@ -2,21 +2,17 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
-from contextlib import suppress
 from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
-from wizard.flow.drafts.continuation import USE_NEW, ContinuedDraft, HardwareQuestion
-from wizard.flow.drafts.record import has_recorded_hardware, record_design, with_recorded_concessions
+from wizard.flow.drafts.continuation import KEEP_EARLIER, USE_NEW, ContinuedDraft, HardwareQuestion
+from wizard.flow.drafts.record import has_recorded_hardware, keeps_record, with_recorded_concessions
 from wizard.flow.project.stored_hardware import with_hardware_of
-from wizard.flow.project.text_edits import is_text_edit
 from wizard.model.inputs.project import Project
-from wizard.model.inputs.revisions import is_unchanged_since_sent
 from wizard.model.inputs.shown_design import ProjectFile, ShownDesign
+from wizard.ui.text.i18n import tr
 
 if TYPE_CHECKING:
-    from wizard.model.results.assessment import Assessment
     from wizard.ui.state.open_project import OpenProject
 
 
@@ -28,12 +24,11 @@ class _Note:
 
 
 class DraftMemory:
-    """The record of the project's current state, and the question if its hardware has changed all the same."""
+    """The record of the project's current state, and the question if there is a reason for other hardware."""
 
     def __init__(self, session: OpenProject) -> None:
         self._session = session
         self._question: HardwareQuestion | None = None
-        self._assessment: Assessment | None = None
         self._compared: Project | None = None
         """The project that was last compared with its record at the current prices."""
         self._accepted: ShownDesign | None = None
@@ -55,26 +50,23 @@ class DraftMemory:
 
     @property
     def question(self) -> HardwareQuestion | None:
-        """Why the project has other hardware than it showed. An edit answers it, and undoing that asks it again."""
+        """Why there is a new design. A change of the requirements answers it, and undoing that asks it again."""
         question = self._question
         return question if question is not None and question.earlier is self._note.shown else None
 
-    def file_to_save_task(self, project_to_edit: Callable[[], Project]) -> Callable[[], ProjectFile]:
-        """Return a function for a worker that gives the content of the file. It sizes an edit that has no result."""
-        services = self._session.services
-        stored = self.stored
-        is_plain = self._session.plain
+    def with_open_question(self, message: str) -> str:
+        """Return a message on written files that also names the question, if that is open."""
+        if self.question is None:
+            return message
+        question = self.question.describe(in_everyday_words=self._session.plain)
+        return f"{message} {tr('The choice of hardware is still open. {question}', question=question)}".lstrip()
 
-        def file_to_save() -> ProjectFile:
-            project, shown = stored
-            if shown is None and project.can_be_sized and not is_unchanged_since_sent(project):
-                with suppress(*services.faults):
-                    sized = project if is_plain else project_to_edit()
-                    shown = record_design(sized, services.size(sized, services.today(), offered_only=True))
-            # Scripts read only the project, so it gets the trade-offs too. A self-assessment stores none unasked.
-            return ProjectFile(project if is_plain else with_recorded_concessions(project, shown), shown)
-
-        return file_to_save
+    @property
+    def file_to_save(self) -> ProjectFile:
+        """The content of the project's file, once the window has caught up."""
+        project, shown = self.stored
+        # Scripts read only the project, so it gets the trade-offs too. A self-assessment stores none unasked.
+        return ProjectFile(project if self._session.plain else with_recorded_concessions(project, shown), shown)
 
     def start_project(self, shown: ShownDesign | None) -> None:
         """Begin with the record of a file that was just opened."""
@@ -94,17 +86,17 @@ class DraftMemory:
         """Answer the question that the next change of prices raises, provided that it leads to this hardware."""
         self._accepted = design
 
-    def record_to_inherit(self, edited: Project) -> ShownDesign | None:
-        """Return the record that an edit must keep, because it came before the comparison and asks for no hardware."""
+    def note_to_inherit(self, edited: Project) -> _Note | None:
+        """Return what an edit must keep that asks for no hardware, while there may be a question about that."""
         before = self._session.project
-        if self._note.shown is None or self._compared is before:
+        is_settled = self._compared is before and self.question is None
+        if self._note.shown is None or is_settled or not keeps_record(before, edited):
             return None
-        is_commercial = edited.model_copy(update={"offer": before.offer}) == before
-        return self._note.shown if is_commercial or is_text_edit(before, edited) else None
+        return self._note
 
-    def inherit(self, shown: ShownDesign) -> None:
-        """Give the edited project the record of :meth:`record_to_inherit`."""
-        self._session.history.note = _Note(shown)
+    def inherit(self, note: _Note) -> None:
+        """Give the edited project the result of :meth:`note_to_inherit`."""
+        self._session.history.note = note
 
     def follow_sizing(self, draft: ContinuedDraft, record: ShownDesign | None) -> None:
         """Remember what is on screen. It is no edit if the sizing has kept the earlier hardware."""
@@ -117,7 +109,6 @@ class DraftMemory:
             session.history.substitute(draft.project)
         session.history.note = replace(note, shown=record)
         self._question = draft.question
-        self._assessment = draft.assessment
         self._compared = session.project
         if is_substituted:
             session.project_changed.emit()
@@ -127,21 +118,17 @@ class DraftMemory:
     def _use_accepted_design(self) -> None:
         accepted = self._accepted
         self._accepted = None
-        if accepted is not None and has_recorded_hardware(self._assessment, accepted):
-            self.use_new_design()
+        question = self.question
+        if accepted is not None and question is not None and has_recorded_hardware(question.new.assessment, accepted):
+            self.answer(keeps_hardware=False)
 
-    def keep_earlier_hardware(self) -> None:
-        """Answer the question with the earlier hardware, as one undo step."""
-        if self.question is not None and self._compared is self._session.project:
-            keeping = self.question.keeping
-            self._session.end_edit()
-            self._session.apply_change(keeping.project, keeping.title)
-
-    def use_new_design(self) -> None:
-        """Answer the question with the design on screen, as one undo step."""
+    def answer(self, *, keeps_hardware: bool) -> None:
+        """Answer the question with the earlier hardware or with the new design, as one undo step."""
         session = self._session
-        if self.question is None or self._assessment is None or self._compared is not session.project:
+        question = self.question
+        if question is None or self._compared is not session.project:
             return
-        session.history.record_decision(session.project.model_copy(), USE_NEW)
-        session.history.note = _Note(record_design(session.project, self._assessment))
-        session.announce_change(affects_figures=False)
+        draft = question.answered(keeps_hardware=keeps_hardware)
+        session.history.record_decision(draft.project.model_copy(), KEEP_EARLIER if keeps_hardware else USE_NEW)
+        session.history.note = _Note(draft.record)
+        session.announce_change(affects_figures=keeps_hardware != question.shows_earlier)

@@ -40,6 +40,8 @@ class OpenProject(Undoable[Project, str], QObject):
     costs_toggled = Signal()
     catalogue_saved = Signal(str)
     """Carries a message for the status line, which may be empty."""
+    notice = Signal(str)
+    """Carries a message for the status line, such as why a click had no effect."""
     bug_found = Signal(str)
 
     def __init__(self, services: Services, parent: QObject | None) -> None:
@@ -80,4 +82,8 @@ class OpenProject(Undoable[Project, str], QObject):
 
     def announce_change(self, *, affects_figures: bool = True) -> None:
         """Tell the views that the project has changed, and size it."""
+        raise NotImplementedError
+
+    def request_sizing(self) -> None:
+        """Size the project again, after parts or prices have changed."""
         raise NotImplementedError

@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING, Final
 
 from PySide6.QtGui import QHideEvent
 from PySide6.QtWidgets import QBoxLayout, QHBoxLayout, QVBoxLayout, QWidget
+from shiboken6 import isValid
 
 from wizard.flow.export_options import FileKind, describe_missing_offer
 from wizard.flow.offer.open_points import CHECK_PRICES, OpenPoint, cheaper_parts_point, in_row_order, open_points
@@ -109,7 +110,7 @@ class DocumentsTab(OfferTab):
         self.footer.point_chosen.connect(self._go_to_point)
         self.footer.main_button.clicked.connect(self._on_main_action)
         self.preview.bid_built.connect(self._on_bid_built)
-        self.card.prices.gap_notice.checked.connect(self._on_gap_checked)
+        self.card.prices.gap_notice.checked.connect(self._go_on_finalising)
         self.session.documents.order_changed.connect(self.stop_waiting)
         self.session.state_changed.connect(self._on_state_changed)
         self.session.project_changed.connect(self._on_project_changed)
@@ -169,14 +170,8 @@ class DocumentsTab(OfferTab):
 
     def refresh_in_steps(self, displayed: DisplayedOffer | None) -> WorkSteps:
         """Show the rows, then request the preview."""
-        session = self.session
         was_draft = self._offer is not None and self._offer.draft
-        self._offer = None
-        self._internal = None
-        if displayed is not None:
-            with suppress(*session.services.faults):
-                self._internal = session.make_offer("internal", renew=self._is_renewal)
-                self._offer = session.make_offer(renew=self._is_renewal)
+        self._read_offers(has_result=displayed is not None)
         self.tiles.show_offer(self._offer)
         self.files.refresh()
         self._show_rows()
@@ -187,6 +182,15 @@ class DocumentsTab(OfferTab):
         yield
         if displayed is not None and self._is_offer and self.card.advice.fold.is_open:
             yield from self.card.advice.warnings.refresh_in_steps(displayed)
+
+    def _read_offers(self, *, has_result: bool) -> None:
+        self._offer = None
+        self._internal = None
+        if not has_result:
+            return
+        with suppress(*self.session.services.faults):
+            self._internal = self.session.make_offer("internal", renew=self._is_renewal)
+            self._offer = self.session.make_offer(renew=self._is_renewal)
 
     def _show_rows(self) -> None:
         self.points = in_row_order(self._find_points())
@@ -290,7 +294,6 @@ class DocumentsTab(OfferTab):
         self.cards.ensureWidgetVisible(row, 0, 0)
 
     def _on_main_action(self) -> None:
-        gap_notice = self.card.prices.gap_notice
         if not self._is_offer:
             self._exports.export()
         elif self._offer is not None and not self._offer.draft:
@@ -298,24 +301,31 @@ class DocumentsTab(OfferTab):
             folder = written[0].parent if written else self._exports.send_folder
             if folder is not None:
                 self._exports.show_folder(folder)
-        elif gap_notice.is_pending:
-            gap_notice.refresh()
-            self._is_finalise_waiting = True
-            self._show_footer()
         else:
-            self._exports.send()
+            exports = self._exports
+            # A reload of the prices replaces this tab meanwhile.
+            if exports.gate.catch_up() and exports.may_finalise() and isValid(self):
+                self._read_offers(has_result=True)
+                self._is_finalise_waiting = True
+                self.card.prices.gap_notice.refresh()
+                self._go_on_finalising()
 
-    def _on_gap_checked(self) -> None:
-        """Go on with finalising, unless the user has yet to see a saving or another open point."""
-        was_waiting = self._is_finalise_waiting
-        self._is_finalise_waiting = False
+    def _go_on_finalising(self) -> None:
+        """Finalise once the search for cheaper parts has ended, unless the user has yet to see an open point."""
+        is_due = self._is_finalise_waiting and not self.card.prices.gap_notice.is_pending
+        if is_due:
+            self._is_finalise_waiting = False
         self._show_rows()
-        if was_waiting and self._is_offer and self.isVisible() and self.footer.main_button.isEnabled():
+        if is_due and self.points:
+            self.session.notice.emit(tr("The offer has not been finalised, because a point is still open."))
+        elif is_due and self._offer is not None:
             self._exports.send()
 
     def stop_waiting(self) -> None:
         """Do not finalise what the user has changed or left since the click."""
-        self._is_finalise_waiting = False
+        if self._is_finalise_waiting:
+            self._is_finalise_waiting = False
+            self.session.notice.emit(tr("The offer has not been finalised, because you went on working."))
 
     def _on_project_changed(self) -> None:
         self.stop_waiting()

@@ -65,6 +65,7 @@ class SpreadsheetController(QObject):
         self._retry: Callable[[], None] | None = None
         self._worker = Worker((), self)
         self._worker.result_ready.connect(self._on_worker_result)
+        model.session.gate.watch_input(self._worker)
 
     def copy_selection(self) -> None:
         """Copy the selected cells in spreadsheet format; whole rows include the header row.
@@ -277,13 +278,16 @@ class SpreadsheetController(QObject):
     # --- background work ----------------------------------------------------------------------------------------------
 
     def _run_row_task(self, row_count: int, task: Callable[[Rows], T], on_result: Callable[[T], Any]) -> None:
-        """Run ``task`` on the current rows, retrying if they change meanwhile; only one task runs at a time."""
+        """Run ``task`` on the current rows, retrying if they change meanwhile; it follows an earlier task."""
+        if self._worker.busy and not self._model.session.gate.take_input():
+            return
         rows = self._model.rows
         if row_count <= MAX_SYNCHRONOUS_ROWS:
             on_result(task(rows))
-        elif not self._worker.busy:
+        else:
             self._retry = lambda: self._run_row_task(row_count, task, on_result)
             self._worker.submit(lambda: (rows, on_result, task(rows)))
+            self._model.session.state_changed.emit()
 
     def _on_worker_result(self, answer: WorkResult) -> None:
         self.task_finished.emit()
