@@ -127,9 +127,9 @@ def size_and_continue(stored: ProjectFile, size: SizeFunction, on: date) -> Cont
 def continue_draft(sized: ChangePricer, earlier: ShownDesign | None) -> ContinuedDraft:
     """Return a sized draft with the hardware that it showed earlier. Only a blocker puts a new design first."""
     if earlier is None or has_recorded_hardware(sized.assessment, earlier):
-        return ContinuedDraft(sized.project, sized.assessment)
+        return ContinuedDraft(sized.given, sized.assessment)
     # The budget cuts only when it is entered, so even a new design has the earlier trade-offs.
-    project = with_recorded_concessions(sized.project, earlier)
+    project = with_recorded_concessions(sized.given, earlier)
     new = ChangePricer(project, sized.sized(project), sized.size, sized.on)
     if has_recorded_hardware(new.assessment, earlier):
         return ContinuedDraft(project, new.assessment)
@@ -144,12 +144,12 @@ def continue_draft(sized: ChangePricer, earlier: ShownDesign | None) -> Continue
 
 def _price_keeping(earlier: ShownDesign, new: ChangePricer) -> PricedChange:
     hardware = earlier.configuration
-    kept = with_kept_hardware(new.project, hardware, earlier.relaxed)
+    kept = with_kept_hardware(new.given, hardware, earlier.relaxed)
     keeping = new.price(Change.to(kept, "earlier-design", KEEP_EARLIER))
     if has_recorded_hardware(keeping.assessment, earlier):
         return keeping
     # Kept parts give way if they have a blocker. Fixed ones stay, and show it.
-    fixed = with_kept_hardware(new.project, hardware, earlier.relaxed, parts_of(hardware))
+    fixed = with_kept_hardware(new.given, hardware, earlier.relaxed, parts_of(hardware))
     return new.price(Change.to(fixed, "earlier-design", KEEP_EARLIER))
 
 
