@@ -57,8 +57,6 @@ DEALS = {
     "imported": imported,
     "budget and open licences": lambda: with_budget(imported(), 90),
 }
-EXPLORED = ("small-company-ha", "branch-office", "discount", "budget and fixed parts", "second revision")
-"""``--explore`` takes thirty sizings, so only these deals include it."""
 WITH_SWITCH_SPEEDS = ("discount", "budget with data loss", "sent revision", "budget and fixed parts")
 
 
@@ -87,7 +85,7 @@ def check_side_changes(words, before, after):
 @pytest.mark.parametrize("name", DEALS)
 def test_every_priced_choice_gives_its_total(name):
     deal = DEALS[name]()
-    choices = priced_choices(deal, with_exploration=name in EXPLORED)
+    choices = priced_choices(deal)
     assert len(choices) >= 10
     if name in WITH_SWITCH_SPEEDS:
         choices += switch_choices(deal)
@@ -103,7 +101,7 @@ def test_every_priced_choice_gives_its_total(name):
         # An option to meet the budget also fits the design again, so it is another click than the answer alone.
         is_fitted_again = choice.project.budget.concessions != deal.project_to_edit.budget.concessions
         totals[choice.name, is_fitted_again].add(choice.total)
-        if choice.view not in ("backup", "budget", "explore", "self-assessment") and deal.project.asks_for_backup:
+        if choice.view not in ("backup", "budget", "self-assessment") and deal.project.asks_for_backup:
             design = after.sized
             assert had - {"offsite"} <= items_in(design.configuration.backup) or design.blockers, choice[:2]
     assert {name: prices for name, prices in totals.items() if len(prices) > 1} == {}

@@ -15,6 +15,23 @@ DROPPED_FIELDS = {
     "wizard.model.tender.Answer": {"anchor", "target", "reached"},
 }
 """Fields of the first build that were removed in the second."""
+DELETED = (
+    "wizard.flow.sizing.Sizer.explore",
+    "wizard.flow.sizing.with_recommended_hardware",
+    "wizard.model.scenario.Comparison",
+    "wizard.model.scenario.ScenarioRunner",
+    "wizard.model.exploration.Exploration",
+    "wizard.model.exploration.Relaxation",
+    "wizard.model.exploration.RuleCost",
+    "wizard.model.exploration.Sensitivity",
+    "wizard.model.exploration.StandardOption",
+    "wizard.model.exploration.Variant",
+)
+"""Names that no manual has shown, and that were deleted or have lost fields."""
+
+
+def recorded_names(release, kind):
+    return {path: names for path, names in RELEASES[release][kind].items() if path not in DELETED}
 
 
 def resolve(path):
@@ -30,7 +47,7 @@ def test_commands_keep_their_options(release):
 
 @pytest.mark.parametrize("release", sorted(RELEASES))
 def test_functions_accept_the_same_calls(release):
-    for path, recorded in RELEASES[release]["functions"].items():
+    for path, recorded in recorded_names(release, "functions").items():
         before = recorded.split()
         now = describe_parameters(resolve(path))
         positional = [name.rstrip("=") for name in before if name[0] != "*"]
@@ -41,7 +58,7 @@ def test_functions_accept_the_same_calls(release):
 
 @pytest.mark.parametrize("release", sorted(RELEASES))
 def test_classes_keep_their_import_paths_and_fields(release):
-    for path, recorded in RELEASES[release]["classes"].items():
+    for path, recorded in recorded_names(release, "classes").items():
         cls = resolve(path)
         missing = set(recorded.split()) - {*field_names(cls), *dir(cls)}
         assert missing <= DROPPED_FIELDS.get(path, set()), path

@@ -291,17 +291,17 @@ def test_from_an_inventory_to_an_offer(tmp_path):
 
 
 @pytest.mark.slow
-def test_explore_adds_variants_relaxations_and_sensitivities(tmp_path):
+def test_explore_adds_alternatives_and_open_assumptions(tmp_path):
     shop = {"groups": [{"count": 60, "vcpus": 4, "memory": "16 GiB", "disk": "200 GiB"}]}
     project = write_minimal_project(tmp_path / "shop.json", workload=shop)
     assert size_as_json(project)["exploration"] is None
     exploration = size_as_json(project, "--explore")["exploration"]
-    assert set(exploration) >= {"variants", "relaxation", "relaxations", "sensitivities", "recommended"}
+    assert set(exploration) >= {"variants", "assumptions", "recommended"}
     assert all(variant["figures"]["total_net"].count(".") == 1 for variant in exploration["variants"])
     lines = run_command("size", project, "--explore", "--language", "de").stdout
-    assert "Mit einer gelockerten Anforderung:" in lines
-    assert "Preissensitivität, wenn ein Wert um 10 % sinkt oder steigt:" in lines
-    assert "Mit einer gelockerten Anforderung:" not in run_command("size", project, "--language", "de").stdout
+    assert "\nAlternativen:\n" in lines
+    assert "\nOffene Annahmen" in lines
+    assert "Alternativen:" not in run_command("size", project, "--language", "de").stdout
 
 
 @pytest.mark.slow

@@ -57,8 +57,11 @@ EXEMPT_LABELS = {
     ("exploration", "Nodes"): "another design, whose price leads to its calculation",
     ("exploration", "Cores, memory, usable storage"): "another design, as above",
     ("exploration", "Sufficient until"): "follows from the growth, as above",
-    ("exploration", "Trade-off"): "a sentence",
-    ("exploration", "Benefit"): "a sentence",
+    ("exploration", "Drawback"): "a sentence",
+    ("exploration", "How much will the workload grow?"): "the difference of two sizings",
+    ("exploration", "How busy are the VMs?"): "the difference of two sizings",
+    ("exploration", "How many backups are kept?"): "the difference of two sizings",
+    ("exploration", "Which ports do the customer’s switches have?"): "the difference of two sizings",
     ("cabling", "No."): "numbers the cables",
     ("cabling", "Gbit/s"): "speed of the part",
 }

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from decimal import Decimal
-from functools import partial
 
 import pytest
 
@@ -12,7 +11,6 @@ from tests.support.engine.handful import minimal_catalogue
 from tests.support.engine.projects import group, make_project
 from tests.support.prices.purchases import with_purchase_prices
 from wizard.engine.assess import assess
-from wizard.engine.explore.exploration import explore_alternatives
 from wizard.engine.search import contenders
 from wizard.model.parts.topology import Topology
 from wizard.model.values.money import to_cents
@@ -121,14 +119,6 @@ def test_a_budget_is_compared_in_the_currency_of_the_offer(catalogue, rules, net
     assert {judged.design.price.currency for judged in assessment.topologies if judged.design} == {"CHF"}
     calculation = next(entry for entry in assessment.best.design.calculations if entry.key == "price.total_net")
     assert (calculation.unit, calculation.result) == ("CHF", assessment.best.design.price.total_net)
-
-
-@pytest.mark.slow
-def test_exploration_records_designs_priced_at_cost(rules):
-    size = partial(assess, catalogue=with_purchase_prices(minimal_catalogue(), 5), rulebook=rules, on=DAY)
-    for offer, expected in (({}, True), ({"markup_percent": "10"}, False)):
-        project = make_project(offer=offer)
-        assert explore_alternatives(project, rules, size(project), size).at_cost is expected
 
 
 def test_a_fleet_in_another_currency_adds_up_at_every_site(rules):

@@ -27,7 +27,7 @@ from tests.support.engine.worked_designs import (
 from tests.support.solver.by_hand import after_kernel
 from tests.support.solver.choices import SPECS_BY_TOPOLOGY
 from wizard.engine.backup.planning import plan_backup
-from wizard.engine.explore.baseline import growth_headroom
+from wizard.engine.explore.design_summary import growth_headroom
 from wizard.engine.part_search.cheapest import find_cheapest_design
 from wizard.engine.part_search.search_cache import SearchCache
 from wizard.engine.part_search.tie_breaker import cheapest_tie_breaker

@@ -18,7 +18,6 @@ from wizard.flow.scenarios.remedies import find_remedies
 from wizard.flow.scenarios.site_choices import price_site_rows
 from wizard.flow.scenarios.topology_prices import topology_prices
 from wizard.flow.self_assessment.result import assess_choices
-from wizard.flow.sizing import with_recommended_hardware
 from wizard.flow.today.choices import with_basis
 from wizard.flow.today.hardware_ways import reusable_clusters
 from wizard.flow.today.prices import today_prices
@@ -146,22 +145,6 @@ def self_assessment_choices(deal):
     ]
 
 
-def explored_choices(deal):
-    project = deal.project_to_edit
-    exploration = deal.sizer.explore(project, deal.assessment).exploration
-    if exploration is None:
-        return []
-    if not deal.assessment.offers_recommendation:
-        project = with_recommended_hardware(project)
-    options = [(variant.title, variant) for variant in exploration.variants]
-    options += [(relaxation.text, relaxation) for relaxation in exploration.relaxations]
-    return [
-        Choice("explore", f"Variant: {title}", project.model_copy(update=dict(option.asks)), option.figures.total_net)
-        for title, option in options
-        if option.figures is not None
-    ]
-
-
 VIEWS = (
     today_choices,
     site_choices,
@@ -176,6 +159,5 @@ VIEWS = (
 )
 
 
-def priced_choices(deal, *, with_exploration=True):
-    views = (*VIEWS, explored_choices) if with_exploration else VIEWS
-    return [choice for view in views for choice in view(deal) if choice.total is not None]
+def priced_choices(deal):
+    return [choice for view in VIEWS for choice in view(deal) if choice.total is not None]

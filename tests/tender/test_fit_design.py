@@ -19,7 +19,6 @@ from wizard.flow.sizing import bundled_sizer
 from wizard.model.inputs.answers import with_answer, with_answers
 from wizard.model.inputs.project import Project
 from wizard.model.parts.topology import Topology
-from wizard.model.results.scenario import apply_scenario
 from wizard.model.values.text import ENGLISH
 from wizard.persistence.projects import read_project, write_project
 from wizard.tender.advice_text import describe_fix
@@ -51,7 +50,7 @@ def test_a_project_without_vms_gets_hardware_that_meets_the_list(tmp_path: Path,
     path = write_list(tmp_path, *texts)
     proposal = advise(EMPTY, path).proposal
     assert proposal is not None
-    project = apply_scenario(EMPTY, proposal.scenario)
+    project = proposal.scenario.change.apply(EMPTY)
     offer = offer_of(project)
     assert {answer.status for answer in answer_requirements(read_requirements(path), offer, project)} == {"fulfilled"}
     assert offer.total_net == proposal.total_net
@@ -73,7 +72,7 @@ def test_an_evaluated_criterion_gets_a_priced_fix_but_is_not_proposed(tmp_path: 
     assert advice.proposal is None
     assert fix is not None
     assert fix.scenario.changes == {"preferences.nodes_per_site": 6}
-    assert fix.difference_net == offer_of(apply_scenario(PROJECT, fix.scenario)).total_net - offer_of(PROJECT).total_net
+    assert fix.difference_net == offer_of(fix.scenario.change.apply(PROJECT)).total_net - offer_of(PROJECT).total_net
 
 
 def test_pins_that_prevent_a_fix_are_released(tmp_path: Path) -> None:
@@ -120,7 +119,7 @@ def test_prescribed_hardware_with_firm_prices_can_be_submitted(tmp_path: Path) -
     project = change_terms(with_answer(EMPTY, "customer.name", "Example Council"), vendor="Example Systems Ltd")
     proposal = DesignFitter(project, sizer, DAY).advise(read_requirements(path)).proposal
     assert proposal is not None
-    assert build_bid_bundle(apply_scenario(project, proposal.scenario), path, sizer.size, DAY, ENGLISH).blockers == ()
+    assert build_bid_bundle(proposal.scenario.change.apply(project), path, sizer.size, DAY, ENGLISH).blockers == ()
 
 
 UNPINNED = with_answer(PROJECT, "preferences", {"nodes_per_site": 4, "new_switches": True})

@@ -163,7 +163,14 @@ CLASSES = {
     "usage.Usage": "values.locale_formats.LocaleFormats",
     "workload.Statistic": "parts.servers.Statistic",
 }
-WITHDRAWN_RECORDS = frozenset(("results.refresh.Refresh", "results.refresh.ClusterRefresh"))
+WITHDRAWN_RECORDS = frozenset(
+    (
+        "results.refresh.Refresh",
+        "results.refresh.ClusterRefresh",
+        "results.exploration.StandardOption",
+        "results.exploration.RuleCost",
+    )
+)
 """Classes in stored results that no document showed. They are restored as None."""
 
 FIELDS: dict[str, str] = {}

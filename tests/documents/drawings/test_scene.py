@@ -1,7 +1,6 @@
 """Drawings: labels stay within bounds and boxes do not overlap, for any design and any names."""
 
 from dataclasses import replace
-from decimal import Decimal
 
 import pytest
 
@@ -10,7 +9,6 @@ from tests.support.documents.scenes import FORMATTER, assert_valid_layout
 from wizard.documents import fonts
 from wizard.documents.drawings.cables import cable_scene
 from wizard.documents.drawings.capacity import capacity_scene, capacity_segments
-from wizard.documents.drawings.charts import PriceSwing, swing_scene
 from wizard.documents.drawings.lines import SMALL_FONT_SIZE
 from wizard.documents.drawings.rack import (
     MAX_RACK_UNITS,
@@ -23,7 +21,7 @@ from wizard.documents.drawings.scene import Label, Line, Rect
 from wizard.documents.drawings.system.canvas import QUIET, Canvas
 from wizard.documents.formatting import Formatter
 from wizard.model.results.cabling import CableRun, PortEnd
-from wizard.model.values.text import ENGLISH, Text
+from wizard.model.values.text import Text
 from wizard.persistence.languages import language
 
 
@@ -76,31 +74,6 @@ def test_each_pool_has_a_bar_of_its_own() -> None:
     marks = list(dict.fromkeys(shape.points[0][0] for shape in scene.shapes if isinstance(shape, Line)))
     assert marks == [pytest.approx(480 * pool.needed_bytes / storage.raw_bytes) for pool in pools]
     assert scene.height > 2 * capacity_scene(storage, FORMATTER, fonts.measure_label).height
-
-
-@pytest.mark.parametrize("code", ["en", "de"])
-def test_price_swing_chart_is_legible_and_within_bounds(code: str) -> None:
-    swings = [
-        PriceSwing("Number of VMs " * 9, Decimal("-123456789.00"), Decimal("98765432.10")),
-        PriceSwing("Growth", None, Decimal(0)),
-        PriceSwing("Disk", Decimal("-1.50"), None),
-    ]
-    scene = swing_scene(swings, Formatter(language(code), "EUR"), fonts.measure_label, 480)
-    assert_valid_layout(scene)
-    assert min(shape.size for shape in scene.shapes if isinstance(shape, Label)) >= SMALL_FONT_SIZE
-
-
-def test_price_decreases_are_always_drawn_on_the_left() -> None:
-    swings = [PriceSwing("vCPUs per core", Decimal(3100), Decimal(-2620)), PriceSwing("VMs", Decimal(-50), Decimal(70))]
-    scene = swing_scene(swings, Formatter(ENGLISH, "EUR"), fonts.measure_label, 480)
-    middle = next(shape.points[0][0] for shape in scene.shapes if isinstance(shape, Line))
-    bars = [shape for shape in scene.shapes if isinstance(shape, Rect) and shape.y > 10]
-    left = [shape.x + shape.width <= middle for shape in bars]
-    assert left == [False, True, True, False]
-    amounts = {
-        shape.text: shape.x < middle for shape in scene.shapes if isinstance(shape, Label) and "EUR" in shape.text
-    }
-    assert list(amounts.values()) == [False, True, True, False]
 
 
 def test_adjacent_names_wrap_instead_of_being_truncated() -> None:

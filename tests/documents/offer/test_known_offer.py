@@ -86,13 +86,14 @@ FACTS = {
         Nodes: 4
         Cores, memory, usable storage: 128, 2 TiB, 30 TiB
         Full-term price, net: 900.00 EUR (−100.00 EUR)
-        Trade-off: one node less
+        Drawback: One node less.
         Topology: Hyper-converged Ceph
         Nodes: 4
         Cores, memory, usable storage: 128, 2 TiB, 30 TiB
         Full-term price, net: 1,250.00 EUR
-        Sufficient until: 22 November 2032
-        Benefit: two years more""",
+        Sufficient until: 22 November 2032""",
+    "open-assumptions": """
+        How busy are the VMs?: Idle (same price); Busy (+70 EUR)""",
     "media": """
         Tape device: Tape library
         Tape sets: 6 sets of 4 × LTO-9
@@ -123,10 +124,6 @@ STORAGE = [
 ]
 TABLES = {
     "copies": COPIES,
-    "relaxations": [
-        ("no spare node", "Hyper-converged Ceph", -200),
-        ("no backup", "–", None),
-    ],
 }
 
 

@@ -26,6 +26,7 @@ from wizard.flow.offer import position_edits
 from wizard.flow.offers import make_offer
 from wizard.flow.project.opening import open_project
 from wizard.flow.quoting import Paper, file_content
+from wizard.flow.scenarios.exploration import with_exploration
 from wizard.model.results.line_keys import line_keys
 from wizard.persistence.languages import language
 from wizard.persistence.projects import project_text
@@ -72,7 +73,7 @@ def build_priced_offer(apply_pricing, tenths, sold, *, explore=False, mode="indi
     project = apply_pricing(position_edits.change_terms(PROJECT, mode=mode), sizer, **pricing)
     assessment = sizer.size(project, DAY)
     if explore:
-        assessment = sizer.explore(project, assessment)
+        assessment = with_exploration(project, assessment, sizer)
     return build_full_offer(project, assessment, sizer.size, on=DAY)
 
 
@@ -105,7 +106,7 @@ def test_purchase_prices_do_not_affect_the_customer_offer(way, sold):
 
 @cache
 def explored_offers():
-    """Return the same offer from two price lists, with variants and price sensitivities."""
+    """Return the same offer from two price lists, with alternatives and open assumptions."""
     return (
         build_priced_offer(price_whole_offer, 8, COST_ONLY, explore=True, markup_percent=D(25)),
         build_priced_offer(price_whole_offer, 4, COST_ONLY, explore=True, margin_percent=D(60)),
@@ -113,7 +114,7 @@ def explored_offers():
 
 
 @pytest.mark.slow
-def test_variants_and_sensitivities_do_not_reveal_purchase_prices():
+def test_alternatives_and_open_assumptions_do_not_reveal_purchase_prices():
     high_cost, low_cost = explored_offers()
     assert high_cost.assessment.exploration.variants
     assert without_fingerprint(high_cost) == without_fingerprint(low_cost)

@@ -16,7 +16,7 @@ from wizard.flow.offer.subscription_list import describe_ending_subscriptions, s
 from wizard.flow.offers import make_offer
 from wizard.flow.prices.part_edits import confirm_subscription_prices, edit_part
 from wizard.flow.prices.typed_prices import typed_server_prices
-from wizard.flow.sizing import bundled_sizer, with_recommended_hardware
+from wizard.flow.sizing import bundled_sizer
 from wizard.model.values.text import ENGLISH
 
 
@@ -156,7 +156,7 @@ def test_confirming_the_catalogues_subscriptions_does_not_renew_their_list():
 def test_freight_is_named_once_its_servers_are_gone(tmp_path):
     deal = deal_of(60).use_quote(tmp_path, (WHOLE_QUOTE[0], ("Freight and insurance", 1, 350, ())))
     assert not any("Freight" in str(remark.text) for remark in deal.offer.remarks)
-    deal.apply(with_recommended_hardware(deal.project))
+    deal.apply(deal.project.model_copy(update={"configuration": None, "automatic": None, "kept_for": None}))
     assert any("“Freight and insurance” comes from" in str(remark.text) for remark in deal.offer.remarks)
 
 

@@ -1,9 +1,9 @@
 """Each open assumption is a question whose answers end it. `tests/test_priced_choices.py` checks their prices."""
 
 import pytest
+from wizard.cli.open_assumptions import assumption_lines
 
 from tests.support.deals import deal_of, with_budget
-from wizard.cli.open_assumptions import assumption_lines
 from wizard.flow.scenarios.assumption_choices import (
     extra_cost_net,
     has_notable_licence_risk,

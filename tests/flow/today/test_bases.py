@@ -12,6 +12,7 @@ from tests.support.importers.imported_projects import draft_project
 from tests.support.property_runs import example_count
 from wizard.flow.inventory.importing import add_import, store_inventory
 from wizard.flow.inventory.regrouping import with_choices, with_vm_choices
+from wizard.flow.scenarios.exploration import with_exploration
 from wizard.flow.today.choices import memory_saving, smaller_vms, unpriced_bases, with_basis, with_usage_answers
 from wizard.model.inputs.answers import with_answers
 from wizard.model.inputs.project import Project, Site
@@ -156,7 +157,7 @@ def test_the_exploration_prices_both_bases():
     project = example()
     assessment = SIZER.size(project, DAY, offered_only=True)
     project = with_answers(project, {"existing.servers": ()})
-    allocated, used = SIZER.explore(project, SIZER.size(project, DAY, offered_only=True)).exploration.bases
+    allocated, used = with_exploration(project, SIZER.size(project, DAY, offered_only=True), SIZER).exploration.bases
     assert allocated.figures.total_net == assessment.chosen.price.total_net
     assert (
         used.figures.total_net

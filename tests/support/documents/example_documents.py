@@ -21,6 +21,7 @@ from wizard.documents.offer.document import offer_document
 from wizard.flow.export.preparing import build_full_offer
 from wizard.flow.offers import make_offer
 from wizard.flow.results.drill import offer_with_drill_results
+from wizard.flow.scenarios.exploration import with_exploration
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.inputs.project import Project
 from wizard.model.sales.offer import Offer
@@ -67,5 +68,5 @@ def detailed_offer(path: Path) -> Offer:
     sizer = bundled_sizer()
     assessment = sizer.size(project, DAY)
     if path.stem == "small-company-ha":
-        assessment = sizer.explore(project, assessment)
+        assessment = with_exploration(project, assessment, sizer)
     return offer_with_drill_results(build_full_offer(project, assessment, sizer.size, on=DAY))

@@ -7,7 +7,14 @@ from decimal import Decimal
 from fractions import Fraction
 
 from wizard.model.parts.topology import Topology
-from wizard.model.results.exploration import DesignSummary, Difference, Exploration, Relaxation, Sensitivity, Variant
+from wizard.model.results.exploration import (
+    DesignSummary,
+    Difference,
+    Exploration,
+    PricedAnswer,
+    PricedQuestion,
+    Variant,
+)
 from wizard.model.values.text import Text
 from wizard.model.values.units import GIB, TIB
 
@@ -20,41 +27,31 @@ def design_summary(net: str) -> DesignSummary:
 
 EXPLORATION = Exploration(
     recommended=design_summary("1000.00"),
-    lasts_years=4,
     lasts_until=date(2030, 11, 22),
     variants=(
         Variant(
-            "economy",
-            Text("Economy"),
-            (Text("one node less"),),
-            (),
-            design_summary("900.00"),
-            Difference(-1, -32, -512 * GIB, 0, D(-100)),
-            None,
-            None,
-            None,
+            kind="standard",
+            title=Text("Economy"),
+            given_up=(Text("One node less."),),
+            figures=design_summary("900.00"),
+            difference=Difference(-1, -32, -512 * GIB, 0, D(-100)),
+            missing_net=None,
+            lasts_until=None,
         ),
         Variant(
-            "growth",
-            Text("Growth"),
-            (),
-            (Text("two years more"),),
-            design_summary("1250.00"),
-            None,
-            None,
-            6,
-            date(2032, 11, 22),
+            kind="standard",
+            title=Text("Performance"),
+            given_up=(),
+            figures=design_summary("1250.00"),
+            difference=None,
+            missing_net=D(50),
+            lasts_until=date(2032, 11, 22),
         ),
     ),
-    relaxation=Relaxation("a", Text("no spare node"), design_summary("800.00"), None, None, None),
-    relaxations=(
-        Relaxation("a", Text("no spare node"), design_summary("800.00"), D(-200), None, None),
-        Relaxation("b", Text("slower restart"), design_summary("1000.00"), D(0), None, None),
-        Relaxation("c", Text("no backup"), None, None, None, None),
-    ),
-    share=Fraction(1, 5),
-    sensitivities=(
-        Sensitivity("m", Text("Memory"), D(-50), None, None, None),
-        Sensitivity("d", Text("Disks"), D(0), D(0), None, None),
+    assumptions=(
+        PricedQuestion(
+            Text("How busy are the VMs?"),
+            (PricedAnswer("a", Text("Idle (same price)"), D(0)), PricedAnswer("b", Text("Busy (+70 EUR)"), D(70))),
+        ),
     ),
 )

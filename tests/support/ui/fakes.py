@@ -76,9 +76,8 @@ def size(project: Project, on: date, **_options: Any) -> Assessment:
     return replace(assessment, demand=replace(assessment.demand, guests=guests), budget_net=project.budget.net)
 
 
-def explore(project: Project, assessment: Assessment, tell: Callable[[], None] = lambda: None) -> Assessment:
-    """Report one trial and return the assessment unchanged."""
-    tell()
+def explore(project: Project, assessment: Assessment) -> Assessment:
+    """Return the assessment unchanged."""
     return assessment
 
 

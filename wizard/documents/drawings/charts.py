@@ -1,4 +1,4 @@
-"""Charts of demand growth, cost breakdown and price sensitivity."""
+"""Charts of demand growth and cost breakdown."""
 
 from __future__ import annotations
 
@@ -13,10 +13,6 @@ from wizard.model.values.text import Text
 from wizard.model.values.units import ceil_div
 
 _FONT_SIZE = 7.0
-_BAR_PITCH = 8.0
-"""Distance between the two bars of one input, whose labels may be on the same side."""
-_AMOUNT_WIDTH = 74.0
-"""Space for the amount at the end of a bar."""
 _COLOURS: tuple[ColourRole, ...] = ("accent", "blue", "amber", "violet", "slate", "red")
 _DASHES: tuple[tuple[float, ...], ...] = ((), (6, 2), (2, 2), (6, 2, 1, 2), (1, 2), (9, 3))
 
@@ -147,93 +143,3 @@ def cost_breakdown_alt_text(parts: Sequence[tuple[str, Decimal]], formatter: For
     """Return the alt text of the cost breakdown chart."""
     summary = "; ".join(f"{name}: {formatter.money(amount)}" for name, amount in parts)
     return formatter.render(Text("Bar chart of the parts of the total, to scale and in order: {parts}.", parts=summary))
-
-
-@dataclass(frozen=True, slots=True)
-class PriceSwing:
-    """The price change for a lower and a higher input value; ``None`` where no design is possible."""
-
-    name: str
-    less: Decimal | None
-    more: Decimal | None
-
-
-def swing_scene(
-    swings: Sequence[PriceSwing], formatter: Formatter, measure: TextMeasurer, width: float = 480.0
-) -> Scene:
-    """Draw a tornado chart of price changes, with savings to the left of the centre line."""
-    largest = max(
-        [Decimal(1), *(abs(amount) for swing in swings for amount in (swing.less, swing.more) if amount is not None)]
-    )
-    name_width = 150.0
-    bar_width = (width - 150.0) / 2 - _AMOUNT_WIDTH
-    middle = name_width + bar_width + _AMOUNT_WIDTH
-    shapes: list[Shape] = []
-    y = 14.0
-    shapes += _draw_swing_legend(((Text("lower input"), "blue"), (Text("higher input"), "accent")), formatter, measure)
-    shapes.append(Label(middle - 4, 8, formatter.render(Text("cheaper")), _FONT_SIZE, "quiet", "semibold", "end"))
-    shapes.append(Label(middle + 4, 8, formatter.render(Text("more expensive")), _FONT_SIZE, "quiet", "semibold"))
-    for swing in swings:
-        shapes.append(
-            Label(
-                0, y + 9.5, elide_text(swing.name, name_width - 10, _FONT_SIZE, "regular", measure), _FONT_SIZE, "ink"
-            )
-        )
-        less_left, more_left = _label_sides(swing)
-        shapes += _draw_swing_bar(swing.less, "blue", y, middle, bar_width, largest, formatter, left=less_left)
-        shapes += _draw_swing_bar(
-            swing.more, "accent", y + _BAR_PITCH, middle, bar_width, largest, formatter, left=more_left
-        )
-        y += 2 * _BAR_PITCH + 5
-    shapes.append(Line(((middle, 11), (middle, y)), "slate", 0.8))
-    return Scene(width, y + 2, tuple(shapes))
-
-
-def _draw_swing_legend(
-    entries: Sequence[tuple[Text, ColourRole]], formatter: Formatter, measure: TextMeasurer
-) -> list[Shape]:
-    """Draw the legend of the bar colours, upper bar first."""
-    shapes: list[Shape] = []
-    x = 0.0
-    for text, role in entries:
-        label = formatter.render(text)
-        shapes += [Rect(x, 3, 5, 5, role, None, 0.5), Label(x + 8, 8, label, _FONT_SIZE, "quiet")]
-        x += 8 + measure(label, _FONT_SIZE, "regular") + 8
-    return shapes
-
-
-def _label_sides(swing: PriceSwing) -> tuple[bool, bool]:
-    """Return whether the lower and higher labels go on the left: by sign, or else opposite the other."""
-    less = None if not swing.less else swing.less < 0
-    more = None if not swing.more else swing.more < 0
-    if less is None:
-        less = True if more is None else not more
-    return less, not less if more is None else more
-
-
-def _draw_swing_bar(
-    amount: Decimal | None,
-    role: ColourRole,
-    y: float,
-    middle: float,
-    bar_width: float,
-    largest: Decimal,
-    formatter: Formatter,
-    *,
-    left: bool,
-) -> list[Shape]:
-    if amount == 0:
-        return []
-    label = formatter.render(Text("no design")) if amount is None else format_price_change(amount, formatter)
-    length = 0.0 if amount is None else float(abs(amount) / largest) * bar_width
-    x = middle - length if left else middle
-    shapes: list[Shape] = [Rect(x, y, length, 5, role, None, 0.5)] if length else []
-    label_x = (x - 4) if left else (x + length + 4)
-    return [*shapes, Label(label_x, y + 5.2, label, _FONT_SIZE, "quiet", "regular", "end" if left else "start")]
-
-
-def format_price_change(amount: Decimal, formatter: Formatter) -> str:
-    """Format a price change with its sign, or as “unchanged”."""
-    if not amount:
-        return formatter.render(Text("unchanged"))
-    return formatter.estimate(amount, signed=True)

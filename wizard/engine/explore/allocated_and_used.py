@@ -4,11 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from dataclasses import replace
-from typing import get_args
 
 from wizard.engine.calculation.ledger import Ledger
 from wizard.engine.compute.cores import CORES_NEEDED_FORMULA
-from wizard.engine.explore.baseline import summarise_design
 from wizard.engine.requirements.answers import Answers
 from wizard.engine.requirements.cluster_requests import plan_clusters
 from wizard.engine.requirements.cpu_load import groups_with_host_load, ratio_limit_rule
@@ -18,8 +16,8 @@ from wizard.engine.requirements.usage_sizing import has_usage
 from wizard.model.imported.measured import total_measured_use
 from wizard.model.inputs.project import Project
 from wizard.model.labels.names import join_texts
+from wizard.model.results.change_pricing import Change
 from wizard.model.results.exploration import BASIS_LABELS, BasisOption, SizingBasis
-from wizard.model.results.scenario import Scenario, ScenarioRunner, apply_scenario
 from wizard.model.values.calculation import without_provenance
 from wizard.model.values.rulebook import Rulebook
 from wizard.model.values.text import Text
@@ -31,35 +29,17 @@ def can_size_by_usage(project: Project, rules: Rulebook) -> bool:
     return has_usage(groups_with_host_load(project, rules))
 
 
-def basis_scenario(project: Project, basis: SizingBasis) -> Scenario:
+def basis_change(project: Project, basis: SizingBasis) -> Change:
     """Return the change to a basis. It takes no memory from VMs unless the user has accepted that."""
     changes: dict[str, object] = {"workload.size_by": basis}
     if basis != project.workload.size_by:
         changes["workload.shrink_memory"] = bool(project.workload.shrink_memory)
-    return Scenario(basis, BASIS_LABELS[basis], changes)
-
-
-def basis_options(runner: ScenarioRunner, rules: Rulebook) -> Iterator[BasisOption]:
-    """Yield both bases with their designs; nothing if the project has no measurement."""
-    if not can_size_by_usage(runner.project, rules):
-        return
-    for basis in get_args(SizingBasis):
-        yield priced_basis(runner, basis, rules)
-
-
-def priced_basis(runner: ScenarioRunner, basis: SizingBasis, rules: Rulebook) -> BasisOption:
-    """Return the demand on a basis with its design."""
-    project = runner.project
-    comparison = runner.run(basis_scenario(project, basis))
-    design = comparison.design
-    licences = None if design is None or project.licences.in_offer else without_provenance(design.licences_to_buy_net)
-    figures = summarise_design(design, comparison.total_net)
-    return replace(describe_basis(project, basis, rules), figures=figures, licence_cost_net=licences or None)
+    return Change.of_answers(basis, BASIS_LABELS[basis], changes)
 
 
 def describe_basis(project: Project, basis: SizingBasis, rules: Rulebook) -> BasisOption:
     """Return today's demand on a basis, with what decides each figure."""
-    answers = replace(resolve_answers(apply_scenario(project, basis_scenario(project, basis)), rules), years=0)
+    answers = replace(resolve_answers(basis_change(project, basis).apply(project), rules), years=0)
     demand = project_demand(answers, Ledger(rules))
     reserve = answers.reserve_percent
     is_thin = reserve is not None and any(group.disk_used is not None for group in answers.groups)

@@ -1,120 +1,61 @@
-"""Relax requirements one at a time to find the cost of each and the smallest relaxation that fits a budget.
+"""The steps by which each requirement can be relaxed to meet a budget.
 
-Relaxations are ordered by the customer's loss, as in the table at the end of this module. First come preselections (a
-pinned part or topology) and adding a witness at a third site. Next are time and convenience, which can be bought back
-later (longer restart, shorter planning period, shorter backup retention, slower support), then data (longer recovery
-point, no off-site copy), and finally protection (drive, node, site, HA itself). Within one requirement, the smallest
-step that fits is used.
+They are ordered by the customer's loss, as in the table at the end of this module. First come preselections (a pinned
+part or topology). Next are time and convenience, which can be bought back later (longer restart, shorter planning
+period, shorter backup retention, slower support), then data (longer recovery point, no off-site copy), and finally
+protection (node, site, HA itself).
 """
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Iterator
+from dataclasses import dataclass, replace
 from fractions import Fraction
 from math import ceil
 
 from wizard.engine.bill.companion_products import OFFLINE_LEVELS
-from wizard.engine.explore.baseline import Baseline, summarise_design
+from wizard.engine.requirements.answers import Answers
+from wizard.engine.requirements.defaults import resolve_answers
 from wizard.model.inputs.project import Project, Site
+from wizard.model.inputs.standard import NOTHING_LOWERED
 from wizard.model.labels.names import join_labels, join_with_and
-from wizard.model.results.assessment import is_closest_match
+from wizard.model.results.assessment import Assessment
+from wizard.model.results.change_pricing import feasible_design
 from wizard.model.results.design import Design
-from wizard.model.results.exploration import Relaxation
 from wizard.model.results.scenario import Scenario
 from wizard.model.values.durations import approximate_duration
+from wizard.model.values.rulebook import Rulebook
 from wizard.model.values.text import Text
 from wizard.model.values.units import ceil_exact
 
 NO_GROWTH = Text("no headroom for growth")
 
 
+@dataclass(frozen=True, slots=True)
+class Baseline:
+    """The project and the design whose requirements are relaxed."""
+
+    project: Project
+    answers: Answers
+    """The project's answers with defaults applied."""
+    rules: Rulebook
+    """The rulebook with the project's overrides."""
+    design: Design | None
+    """The chosen design, unless it has a blocker."""
+
+
+def build_baseline(project: Project, rulebook: Rulebook, assessment: Assessment) -> Baseline:
+    """Return the baseline of a project with its assessment."""
+    rules = rulebook.with_changes(project.rules)
+    relaxed_rules = assessment.budget_relaxation.lowered if assessment.budget_relaxation else NOTHING_LOWERED
+    answers = replace(resolve_answers(project, rules, relaxed_rules), budget_net=assessment.budget_net)
+    return Baseline(project, answers, rules, feasible_design(assessment))
+
+
 def relaxation_steps(baseline: Baseline) -> list[list[Scenario]]:
     """Return for each requirement the steps by which it can be relaxed, smallest loss first."""
     step_lists = (list(generate_steps(baseline)) for generate_steps in _STEP_GENERATORS)
     return [steps for steps in step_lists if steps]
-
-
-def find_relaxations(baseline: Baseline) -> tuple[Relaxation, ...]:
-    """Return each requirement relaxed on its own, smallest loss first.
-
-    Each is relaxed by its smallest step. If the budget is not met, the smallest step that meets it is used, or the
-    largest if none does and it saves more.
-    """
-    return tuple(_smallest_sufficient_step(steps, baseline) for steps in relaxation_steps(baseline))
-
-
-def first_affordable_relaxation(candidates: Iterable[Relaxation], baseline: Baseline) -> Relaxation | None:
-    """Return the first relaxation that fits the budget, or None if none does or none is needed."""
-    if not needs_relaxation(baseline):
-        return None
-    return next((relaxation for relaxation in candidates if _is_affordable(relaxation)), None)
-
-
-def needs_relaxation(baseline: Baseline) -> bool:
-    """Return whether the requirements cannot be met, either within the budget or at all."""
-    summary = baseline.summary
-    return summary is None or baseline.closest_match or baseline.budget_shortfall(summary.total_net) is not None
-
-
-def _is_affordable(relaxation: Relaxation) -> bool:
-    return relaxation.figures is not None and relaxation.missing_net is None
-
-
-def _smallest_sufficient_step(steps: list[Scenario], baseline: Baseline) -> Relaxation:
-    """Try the smallest step; if it is not enough, bisect the steps up to the largest."""
-    first = _evaluate_step(steps[0], baseline)
-    if _is_affordable(first) or not needs_relaxation(baseline) or len(steps) == 1:
-        return first
-    best = _evaluate_step(steps[-1], baseline)
-    if first.figures is not None and best.figures is not None and best.figures.total_net >= first.figures.total_net:
-        return first
-    low = 1
-    high = len(steps) - 1
-    while _is_affordable(best) and low < high:
-        middle = (low + high) // 2
-        result = _evaluate_step(steps[middle], baseline)
-        low, high, best = (low, middle, result) if _is_affordable(result) else (middle + 1, high, best)
-    return best
-
-
-def _evaluate_step(step: Scenario, baseline: Baseline) -> Relaxation:
-    comparison = baseline.runner.run(step)
-    design = comparison.design
-    summary = summarise_design(comparison.design, comparison.total_net)
-    if design is None or summary is None or is_closest_match(comparison.assessment):
-        return Relaxation(step.key, step.title, None, None, None, None)
-    difference = baseline.difference(summary, f"exploration.relaxation.{step.key}")
-    years = comparison.project.workload.years
-    sized_years = baseline.answers.years if years is None else years
-    return Relaxation(
-        step.key,
-        _describe_step(step, design, baseline),
-        summary,
-        None if difference is None else difference.total_net,
-        baseline.budget_shortfall(summary.total_net),
-        baseline.runway_years(design, sized_years),
-        tuple(describe_side_effects(step.key, baseline.runner.baseline, design)),
-        baseline.changed_sections(comparison.project),
-    )
-
-
-def _describe_step(step: Scenario, design: Design, baseline: Baseline) -> Text:
-    """Describe a step using the design's actual values, which may be better than the step allows."""
-    answers = baseline.answers
-    achieved = design.recovery
-    if (
-        step.key == "availability.rpo_minutes"
-        and achieved.rpo_minutes
-        and is_worse(achieved.rpo_minutes, answers.rpo_minutes)
-    ):
-        return _describe_rpo(achieved.rpo_minutes, answers.rpo_minutes or 0)
-    if (
-        step.key == "availability.rto_minutes"
-        and achieved.rto_minutes
-        and is_worse(achieved.rto_minutes, answers.rto_minutes)
-    ):
-        return _describe_rto(achieved.rto_minutes)
-    return step.title
 
 
 def _describe_rpo(minutes: Fraction | int, required: Fraction | int) -> Text:
@@ -306,21 +247,11 @@ def _relax_offline_copy(baseline: Baseline) -> Iterator[Scenario]:
 def _relax_backup_server(baseline: Baseline) -> Iterator[Scenario]:
     """Yield the step that leaves the backup's hardware to the customer, if no copy depends on a new server."""
     answers = baseline.answers
-    design = baseline.runner.baseline
+    design = baseline.design
     needs_server = answers.offsite not in ("none", "hosted") or answers.backup.s3 or answers.backup.own_network
     if design is not None and design.backup is not None and answers.backup_wanted and not needs_server:
         text = Text("backups on a machine of your own instead of a new backup server")
         yield Scenario("backup.target", text, {"backup.wanted": True, "backup.target": "existing"})
-
-
-def _relax_drive_failures(baseline: Baseline) -> Iterator[Scenario]:
-    required = baseline.answers.disk_failures
-    for drives in range(required - 1, -1, -1):
-        yield _set_answer(
-            "availability.disk_failures",
-            drives,
-            Text("drive failures tolerated per node: {drives} instead of {asked}", drives=drives, asked=required),
-        )
 
 
 def _relax_node_failures(baseline: Baseline) -> Iterator[Scenario]:
@@ -354,7 +285,6 @@ def _relax_ha(baseline: Baseline) -> Iterator[Scenario]:
 
 _STEP_GENERATORS: tuple[Callable[[Baseline], Iterator[Scenario]], ...] = (
     _relax_pins,
-    add_witness_site,
     _relax_rto,
     _relax_planning_years,
     _relax_retention,
@@ -363,7 +293,6 @@ _STEP_GENERATORS: tuple[Callable[[Baseline], Iterator[Scenario]], ...] = (
     _relax_rpo,
     _relax_offline_copy,
     _relax_offsite_copy,
-    _relax_drive_failures,
     _relax_node_failures,
     _relax_site_loss,
     _relax_ha,

@@ -17,9 +17,8 @@ from wizard.model.inputs.project import MAX_COMPARED, MAX_OPTIONS, ComparedDesig
 from wizard.model.inputs.standard import DEFAULT_STANDARD, DESIGN_STANDARDS, STANDARD_LABELS
 from wizard.model.parts.topology import Topology
 from wizard.model.results.assessment import Assessment
-from wizard.model.results.change_pricing import Change, SizeFunction, price_change
+from wizard.model.results.change_pricing import Change, SizeFunction, design_sizer, price_change
 from wizard.model.results.design import Design
-from wizard.model.results.scenario import design_sizer
 from wizard.model.sales.offer import Offer, default_solution
 from wizard.model.sales.option_comparison import ComparisonColumn, OptionComparison
 from wizard.model.values.faults import InputFault

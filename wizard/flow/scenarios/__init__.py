@@ -5,6 +5,6 @@
 cards, extras, standards, topologies and ways of reuse only list and word their changes; a click makes the priced
 project the current one.
 
-A ``Purchase`` (``purchases.py``) is a change that also keeps the offered hardware. ``ScenarioRunner`` calls the same
-function for analyses that compare many results with one baseline: ``--explore`` and the fixes for a tender.
+A ``Purchase`` (``purchases.py``) is a change that also keeps the offered hardware. ``exploration.py`` records the
+Alternatives and the open assumptions for ``--explore``.
 """

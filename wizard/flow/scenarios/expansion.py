@@ -12,11 +12,10 @@ from typing import Literal
 from wizard.engine.violations.capacity import describe_shortfall
 from wizard.model.inputs.project import Project
 from wizard.model.labels.names import POOL_LABELS, TOPOLOGY_LABELS, join_texts
-from wizard.model.results.change_pricing import SizeFunction
+from wizard.model.results.change_pricing import Change, SizeFunction, price_change
 from wizard.model.results.design import Design
 from wizard.model.results.loads import fastest_growth, growth_parameters
 from wizard.model.results.runway import RESOURCE_LABELS, ResourceRunway
-from wizard.model.results.scenario import Scenario, ScenarioRunner
 from wizard.model.sales.offer import Offer
 from wizard.model.sales.running_costs import Expansion, ExpansionPart, Runway
 from wizard.model.sales.survey_answers import cores_to_license
@@ -57,12 +56,12 @@ def plan_expansion(project: Project, offer: Offer, size: SizeFunction) -> Expans
     if (first := forecast.first) is None or first.months is None:
         return forecast
     draft = project.model_copy(update={"revisions": ()})
-    runner = ScenarioRunner(draft, lambda changed: size(changed, offer.date, offered_only=True))
     # If the cost comparison outlasts the capacity, size the step to the end of the comparison.
     nearest = max(first.months // MONTHS_PER_YEAR, years) + 1
     shortfall: tuple[Text, ...] = ()
     for horizon in range(max(nearest, project.offer.costs.years), nearest - 1, -1):
-        result = runner.run(_delivered(offer.sized, project, horizon))
+        delivered = _delivered(offer.sized, project, horizon)
+        result = price_change(draft, delivered, lambda changed: size(changed, offer.date, offered_only=True))
         if isinstance(result.fault, MissingRateFault):
             return replace(forecast, text=Text("The next expansion is not priced here."))
         later = result.assessment
@@ -80,8 +79,8 @@ def plan_expansion(project: Project, offer: Offer, size: SizeFunction) -> Expans
     return replace(forecast, text=shortfall[0])
 
 
-def _delivered(design: Design, project: Project, years: int) -> Scenario:
-    """Return the scenario in which the customer owns a design and plans for ``years``; manual edits do not apply."""
+def _delivered(design: Design, project: Project, years: int) -> Change:
+    """Return the change after which the customer owns a design and plans for ``years``; manual edits do not apply."""
     changes = {
         "kept_for": None,
         "automatic": None,
@@ -95,7 +94,7 @@ def _delivered(design: Design, project: Project, years: int) -> Scenario:
         "workload.years": years,
         "budget.net": None,
     }
-    return Scenario("expansion", Text("Expansion for growth"), changes)
+    return Change.of_answers("expansion", Text("Expansion for growth"), changes)
 
 
 _PRICES_ONLY = {"quantity": None, "sized_quantity": None, "removed": False, "kind": None, "base": None}

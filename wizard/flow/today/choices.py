@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import NamedTuple, get_args
 
-from wizard.engine.explore.allocated_and_used import basis_scenario, can_size_by_usage, describe_basis
+from wizard.engine.explore.allocated_and_used import basis_change, can_size_by_usage, describe_basis
 from wizard.engine.licences.cores_to_license import SQL_ENTERPRISE, SQL_STANDARD, per_vm_formulas
 from wizard.engine.requirements.guests import summarise_guests
 from wizard.engine.requirements.usage_sizing import may_shrink, shrunk_memory, usage_reserve
@@ -17,7 +17,6 @@ from wizard.model.inputs.answers import with_answer, with_answers
 from wizard.model.inputs.project import Project
 from wizard.model.inputs.site_settings import with_site_settings_in_groups
 from wizard.model.results.exploration import BasisOption, SizingBasis
-from wizard.model.results.scenario import apply_scenario
 from wizard.model.values.text import Language
 
 
@@ -88,7 +87,7 @@ def unpriced_bases(project: Project, language: Language) -> list[BasisOption]:
 
 def with_basis(project: Project, language: Language, basis: SizingBasis) -> Project:
     """Return the project sized as allocated or as used."""
-    return with_room_for_reserve(apply_scenario(project, basis_scenario(project, basis)), language)
+    return with_room_for_reserve(basis_change(project, basis).apply(project), language)
 
 
 def has_measured_estate(project: Project) -> bool:

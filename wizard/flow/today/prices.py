@@ -5,19 +5,18 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field, replace
 from datetime import date
+from functools import partial
 
-from wizard.engine.explore.allocated_and_used import can_size_by_usage, priced_basis
-from wizard.flow.project.planning_rules import project_rules
-from wizard.flow.today.choices import with_basis
+from wizard.engine.explore.design_summary import summarise_design
+from wizard.flow.today.choices import unpriced_bases, with_basis
 from wizard.flow.today.hardware_ways import PlannedCluster
 from wizard.flow.today.switches import SwitchPrices, price_speeds
 from wizard.flow.today.way_prices import WayPrice, price_way
 from wizard.model.inputs.project import Project
 from wizard.model.inputs.stored_inventory import HardwareWay
-from wizard.model.results.change_pricing import ChangePricer, SizeFunction
-from wizard.model.results.exploration import BasisOption, SizingBasis
-from wizard.model.results.scenario import ScenarioRunner, design_sizer
-from wizard.model.results.side_changes import describe_side_changes
+from wizard.model.results.change_pricing import Change, ChangePricer, PricedChange, SizeFunction
+from wizard.model.results.exploration import BASIS_LABELS, BasisOption, SizingBasis
+from wizard.model.values.calculation import without_provenance
 from wizard.model.values.text import Language, Text
 
 
@@ -43,16 +42,23 @@ def today_prices(
         for way in sorted(cluster.ways, key=lambda way: way != cluster.way):
             price = price_way(project, cluster, way, size, on)
             yield (prices := replace(prices, ways={**prices.ways, way: price}))
-    rules = project_rules(project)
-    runner = ScenarioRunner(project, design_sizer(size, on), keeps_budget=True)
-    bases: tuple[SizingBasis, ...] = ("allocated", "measured") if can_size_by_usage(project, rules) else ()
-    for basis in bases:
-        changed = with_basis(project, language, basis)
-        option = priced_basis(replace(runner, project=changed), basis, rules)
-        prices = replace(prices, bases={**prices.bases, basis: option})
+    pricer = ChangePricer(project, size(project, on, design_only=True), size, on)
+    for option, change in price_bases(pricer, language):
+        prices = replace(prices, bases={**prices.bases, option.basis: option})
         if option.figures is not None:
-            effect = describe_side_changes(runner.size(project).chosen, runner.size(changed).chosen)
-            prices = replace(prices, side_changes={**prices.side_changes, basis: effect})
+            prices = replace(prices, side_changes={**prices.side_changes, option.basis: change.describe_side_changes()})
         yield prices
-    for switches in price_speeds(ChangePricer(project, runner.size(project), size, on)):
+    for switches in price_speeds(pricer):
         yield replace(prices, switches=switches)
+
+
+def price_bases(pricer: ChangePricer, language: Language) -> Iterator[tuple[BasisOption, PricedChange]]:
+    """Yield the demand as allocated and as used, each with its design; nothing if there is no measurement."""
+    for option in unpriced_bases(pricer.project, language):
+        choose = partial(with_basis, language=language, basis=option.basis)
+        change = pricer.price(Change(option.basis, BASIS_LABELS[option.basis], choose))
+        licences = None
+        if change.design is not None and not pricer.project.licences.in_offer:
+            licences = without_provenance(change.design.licences_to_buy_net)
+        figures = summarise_design(change.design, change.total_net)
+        yield replace(option, figures=figures, licence_cost_net=licences or None), change

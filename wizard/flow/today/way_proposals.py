@@ -16,8 +16,7 @@ from wizard.flow.today.way_prices import design_of
 from wizard.model.inputs.project import Project
 from wizard.model.inputs.stored_inventory import HardwareWay
 from wizard.model.labels.names import join_texts
-from wizard.model.results.change_pricing import Change, SizeFunction, price_change
-from wizard.model.results.scenario import design_sizer
+from wizard.model.results.change_pricing import Change, SizeFunction, design_sizer, price_change
 from wizard.model.values.text import Text
 
 _SMALL_ARRAY = Text("The array is too small for the VMs.")

@@ -1,34 +1,28 @@
-"""Results of the what-if analysis: variants, relaxed requirements and price sensitivities.
-
-Every amount is the price from a full assessment, or the difference between two such prices.
-"""
+"""What ``--explore`` adds to an assessment: the window's Alternatives and open assumptions, with their prices."""
 
 from __future__ import annotations
 
 from dataclasses import dataclass
 from datetime import date
-from typing import Annotated, Any, Literal
+from decimal import Decimal
+from typing import Annotated, Literal
 
 from pydantic import Field
 
-from wizard.model.inputs.standard import DesignStandard, StandardRule
 from wizard.model.labels.names import TOPOLOGY_LABELS
 from wizard.model.parts.topology import Topology
-from wizard.model.results.pools import PoolSize
+from wizard.model.results.pools import PoolSize, pool_changes
 from wizard.model.values.calculation import Calculation
 from wizard.model.values.money import Money
 from wizard.model.values.text import Text
 from wizard.model.values.units import Exact
 
-FOR_NEW_HARDWARE = Text("These figures are for the recommended new hardware, not for the offered design.")
-
-ProjectChanges = Annotated[tuple[tuple[str, Any], ...], Field(exclude=True)]
-"""The changed project sections, by name, that lead to this design. They are not written to any file."""
+PRICE_NOTE = Text("Net changes in price over the term, including Microsoft licences beside the total.")
 
 
 @dataclass(frozen=True, slots=True)
 class DesignSummary:
-    """Key figures of a recommended design: its compute nodes, their cores and memory, and the price."""
+    """Key figures of a design: its compute nodes, their cores and memory, and the price."""
 
     topology: Topology | None
     """Null if the design has only a backup server."""
@@ -56,7 +50,7 @@ class DesignSummary:
 
 @dataclass(frozen=True, slots=True)
 class Difference:
-    """Difference from the recommended design; a negative value means less."""
+    """Difference from the offered design; a negative value means less."""
 
     nodes: int
     cores: int
@@ -66,78 +60,79 @@ class Difference:
     pools: tuple[PoolSize, ...] = ()
     """The difference in each pool, if either design has several."""
 
+    @classmethod
+    def between(cls, before: DesignSummary, after: DesignSummary, total_net: Decimal) -> Difference:
+        """Return how one design differs from another. ``total_net`` carries the calculation of the price difference."""
+        return cls(
+            nodes=after.nodes - before.nodes,
+            cores=after.cores - before.cores,
+            memory_bytes=after.memory_bytes - before.memory_bytes,
+            usable_bytes=after.usable_bytes - before.usable_bytes,
+            total_net=total_net,
+            pools=pool_changes(before.pools, after.pools),
+        )
+
     @property
     def stated_pools(self) -> tuple[PoolSize, ...]:
         """The difference in each of several pools, or in the total without a medium."""
         return self.pools or (PoolSize("", self.usable_bytes, 0),)
 
 
+def difference_key(variant_key: str) -> str:
+    """Return the key of the calculation of a variant's price difference."""
+    return f"exploration.variant.{variant_key}"
+
+
 @dataclass(frozen=True, slots=True)
 class Variant:
-    """An alternative to the recommended design."""
+    """A design that can take the offered one's place: a column under Alternatives."""
 
-    kind: Literal["economy", "growth"]
+    kind: str
+    """Where it comes from: standard, recommended, topology, servers, option or earlier."""
     title: Text
     given_up: tuple[Text, ...]
-    gained: tuple[Text, ...]
-    figures: DesignSummary
+    """What speaks against it."""
+    figures: DesignSummary | None
+    """Null if there is no design for the current requirements."""
     difference: Difference | None
-    """Difference from the recommended design; null if no design is recommended."""
+    """Difference from the offered design; null unless both exist."""
     missing_net: Money | None
     """Amount by which the price exceeds the budget."""
-    lasts_years: int | None
-    """Years until growing demand reaches the design's capacity; null if demand does not grow."""
     lasts_until: date | None
-    asks: ProjectChanges = ()
+    gained: Annotated[tuple[Text, ...], Field(exclude=True)] = ()
+    """The benefits that a revision of 0.12.0 or an earlier release states."""
+    key: str = ""
+    """Identifies it in the list, such as the standard ``economy`` or the topology ``hci-ceph``."""
+
+    def describe_price(self, currency: str) -> Text:
+        """Return the total, with its difference from the offered design."""
+        if self.figures is None:
+            return Text("no design")
+        price = Text("{total:estimate} {currency}", total=self.figures.total_net, currency=currency)
+        if self.difference is not None and self.difference.total_net:
+            price = Text("{price} ({difference:+estimate})", price=price, difference=self.difference.total_net)
+        if self.missing_net is not None:
+            price = Text("{price}, over budget", price=price)
+        return price
 
 
 @dataclass(frozen=True, slots=True)
-class StandardOption:
-    """The recommendation for one design standard, which the budget may lower."""
+class PricedAnswer:
+    """An answer to an open assumption."""
 
-    standard: DesignStandard
-    figures: DesignSummary
-    difference: Difference | None
-    missing_net: Money | None
-
-
-@dataclass(frozen=True, slots=True)
-class RuleCost:
-    """The amount by which one rule of the project's standard raises the price, compared with economy's limit."""
-
-    rule: StandardRule
-    waived: bool
-    cost_net: Money
-
-
-@dataclass(frozen=True, slots=True)
-class Relaxation:
-    """The result of relaxing a single requirement. ``figures`` is null if there is still no design."""
-
-    requirement: str
-    """Path of the project field, such as ``availability.node_failures``."""
+    key: str
     text: Text
-    figures: DesignSummary | None
-    difference_net: Money | None
-    missing_net: Money | None
-    lasts_years: int | None
-    consequences: tuple[Text, ...] = ()
-    """Other properties that are worse than in the recommended design: RPO, RTO or surviving a site loss."""
-    asks: ProjectChanges = ()
+    """The answer with its price."""
+    extra_net: Money | None
+    """What it adds to the total and to the licences beside it; null if it gives no design."""
 
 
 @dataclass(frozen=True, slots=True)
-class Sensitivity:
-    """The effect of one input on the price. Null means that no design is possible with the changed input."""
+class PricedQuestion:
+    """An open assumption. Its first answer confirms what the offer assumes."""
 
-    input: str
-    title: Text
-    less_net: Money | None
-    """Change in price when the input is reduced."""
-    more_net: Money | None
-    less_topology: Topology | None
-    """Topology recommended when the input is reduced; documents mention it if it differs."""
-    more_topology: Topology | None
+    question: Text
+    answers: tuple[PricedAnswer, ...]
 
 
 SizingBasis = Literal["allocated", "measured"]
@@ -177,39 +172,18 @@ class BasisOption:
 
 @dataclass(frozen=True, slots=True)
 class Exploration:
-    """The what-if analysis of the recommended design."""
+    """What other designs and other answers would cost."""
 
     recommended: DesignSummary | None
-    lasts_years: int | None
-    """Years for which the recommended design's total capacity suffices; at least the planning period."""
+    """The offered design, to which every difference refers."""
     lasts_until: date | None
     variants: tuple[Variant, ...]
-    relaxation: Relaxation | None
-    """The smallest relaxation that meets the budget or makes a design possible; null if none is needed."""
-    relaxations: tuple[Relaxation, ...]
-    """Each requirement relaxed on its own, smallest loss first."""
-    share: Exact
-    """Share by which the inputs of ``sensitivities`` were changed."""
-    sensitivities: tuple[Sensitivity, ...]
-    """Price sensitivities, largest effect first."""
+    assumptions: tuple[PricedQuestion, ...] = ()
     calculations: tuple[Calculation, ...] = ()
-    """Calculations of the price differences of variants and relaxations from the recommended design."""
+    """Calculations of the variants' price differences."""
     at_cost: bool = False
     """Whether any of these designs has a part with only a purchase price. If so, not for the customer."""
-    standards: tuple[StandardOption, ...] = ()
-    rule_costs: tuple[RuleCost, ...] = ()
     bases: tuple[BasisOption, ...] = ()
     """The project as allocated and as used; empty if nothing was measured."""
-
-    @property
-    def effective_relaxations(self) -> tuple[Relaxation, ...]:
-        """The relaxations other than those that leave the price as it is."""
-        return tuple(relaxation for relaxation in self.relaxations if relaxation.difference_net != 0)
-
-    @property
-    def moving(self) -> tuple[Sensitivity, ...]:
-        """The inputs that change the price or make a design impossible; empty without a recommended design."""
-        candidates = self.sensitivities if self.recommended is not None else ()
-        return tuple(
-            sensitivity for sensitivity in candidates if sensitivity.less_net != 0 or sensitivity.more_net != 0
-        )
+    sensitivities: Annotated[tuple[PricedQuestion, ...], Field(exclude=True)] = ()
+    """The price drivers of a revision that 0.12.0 or an earlier release has sent."""

@@ -126,7 +126,7 @@ class FileOptions(QWidget):
     def _build_advanced_section(self) -> CollapsibleSection:
         section = self.advanced_section = CollapsibleSection(tr("Further options"), name="files-more")
         section.body.addWidget(self._build_format_options())
-        self.explore_checkbox = QCheckBox(tr("Variants, relaxed requirements and price sensitivity"))
+        self.explore_checkbox = QCheckBox(tr("Alternatives and open assumptions, with prices"))
         self.explore_checkbox.setAccessibleName(self.explore_checkbox.text())
         self.explore_checkbox.setObjectName("order-explore")
         self.explore_checkbox.toggled.connect(lambda checked: self._change(explore=checked))
