@@ -22,7 +22,7 @@ from wizard.model.inputs.stored_inventory import ImportNote
 from wizard.model.results.findings import Finding
 from wizard.model.values.judgement import Level
 from wizard.model.values.text import Text
-from wizard.persistence.earlier_keys import current_warning_keys, figure_key
+from wizard.persistence.earlier_keys import figure_key
 from wizard.persistence.projects import plain_project, read_project
 from wizard.persistence.tender_history import read_answer_history
 
@@ -40,10 +40,11 @@ def warning(key, **fields):
 def test_a_sent_project_keeps_its_acceptances_and_answers(path):
     project = read_project(path)
     keys = json.loads((FOLDER / "keys.json").read_bytes())[path.stem]
-    assert plain_project(project) == json.loads(path.read_bytes())
     sent, reopened = stored_states(path)
     assert (sent["is_sent"], reopened["is_sent"]) == (True, False)
-    reasons = dict(zip(keys["warnings"], (waiver.reason for waiver in project.offer.set_aside), strict=True))
+    stored = json.loads(path.read_bytes())["offer"].get("set_aside", ())
+    reasons = dict(zip(keys["warnings"], (waiver["reason"] for waiver in stored), strict=True))
+    assert {waiver.warning: waiver.reason for waiver in project.offer.set_aside}.items() >= reasons.items()
     today = {key: reason for key, reason in reasons.items() if key not in keys.get("raised_only_as_sent", ())}
     for state, expected in ((sent, reasons), (reopened, today)):
         assert {key: reason for key, reason in state["reasons"].items() if reason} == expected
@@ -83,7 +84,7 @@ def test_a_blocker_of_a_rebuilt_revision_is_not_accepted_with_a_warning_of_its_r
 def test_an_earlier_acceptance_can_be_withdrawn():
     project = read_project(FLEET)
     changed = accept_warning(project, warning("s3.object_lock"), "")
-    before = {key for waiver in project.offer.set_aside for key in current_warning_keys(waiver.warning)}
+    before = {waiver.warning for waiver in project.offer.set_aside}
     assert {waiver.warning for waiver in changed.offer.set_aside} == before - {"s3.object_lock"} != before
 
 
@@ -96,7 +97,7 @@ def test_an_earlier_reason_for_a_seller_warning_is_not_shared():
 
 def test_a_saved_link_finds_its_figure(monkeypatch):
     monkeypatch.setenv("RACKWRIGHT_CONFIG", str(FOLDER.with_name("releases") / "029217c1"))
-    assert figure_key(read_answer_history()[1].answer.link.figure) == "memory/each/ecc"
+    assert read_answer_history()[1].answer.link.key == "memory/each/ecc"
 
 
 @pytest.mark.parametrize(

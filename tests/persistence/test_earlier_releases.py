@@ -24,7 +24,7 @@ from wizard.model.stored.sent_result import stored_offer
 from wizard.persistence.brands import read_brand
 from wizard.persistence.catalogues import read_catalogue
 from wizard.persistence.languages import language
-from wizard.persistence.projects import plain_project, read_layout, read_project
+from wizard.persistence.projects import plain_project, read_layout, read_project, read_project_file
 from wizard.persistence.recovery import read_recovery
 from wizard.persistence.sent_files import restore_sent_files
 from wizard.persistence.settings import read_settings
@@ -51,8 +51,8 @@ WITH_RESULTS = [path for release in VERSIONS for path in sorted(RELEASES.glob(f"
 def contains_stored_values(current, stored):
     """Return whether JSON data has every stored value; it may have more fields."""
     if isinstance(stored, dict):
-        # The digests of kept parts are migrated, which ``tests/test_kept_hardware.py`` checks.
-        compared = {key: value for key, value in stored.items() if key != "kept_for"}
+        # ``tests/test_kept_hardware.py`` and ``test_earlier_keys.py`` check these migrated values.
+        compared = {key: value for key, value in stored.items() if key not in ("kept_for", "warning")}
         return all(key in current and contains_stored_values(current[key], value) for key, value in compared.items())
     if isinstance(stored, list):
         return len(current) == len(stored) and all(map(contains_stored_values, current, stored))
@@ -61,7 +61,7 @@ def contains_stored_values(current, stored):
 
 @pytest.mark.parametrize("path", sorted(RELEASES.glob("*/*.rackwright")), ids=lambda path: "/".join(path.parts[-2:]))
 def test_projects_lose_no_value(path):
-    assert contains_stored_values(plain_project(read_project(path)), json.loads(path.read_bytes()))
+    assert contains_stored_values(plain_project(*read_project_file(path)), json.loads(path.read_bytes()))
 
 
 @pytest.mark.sweep
@@ -80,6 +80,10 @@ def test_stored_files_open(release, monkeypatch):
     assert (read_settings().language, read_settings().theme) == ("de", "dark")
     stored_settings = json.loads((folder / "settings.json").read_bytes())
     stored_settings.pop("seen", None)  # only 0.1.0 has a use for it
+    edition = stored_settings.pop("document", "")
+    chapters = stored_settings.pop("chapters", {}).get(edition, ())
+    saved_chapters = read_settings().document_chapters.get("offer", ())
+    assert {name for name in chapters if not name.startswith("no-")} <= set(saved_chapters)
     assert contains_stored_values(read_settings().model_dump(mode="json"), stored_settings)
 
 
@@ -315,3 +319,10 @@ def test_a_revision_sized_without_memory_overhead_keeps_its_figures():
     assert not {"host.memory", "choice.parts_checked"} & {
         finding.rule for finding in assessment.chosen.findings if finding.level != "advice"
     }
+
+
+def test_a_field_without_effect_does_not_keep_a_project_from_opening(tmp_path):
+    fields = {"format": "rackwright-project/1", "inventory": {"derived_iops": [120], "derived_used": [7]}}
+    path = tmp_path / "imported.rackwright"
+    path.write_text(json.dumps(fields), encoding="utf-8")
+    assert read_project(path).inventory.derived_used == (7,)

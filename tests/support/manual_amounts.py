@@ -6,6 +6,7 @@ from functools import cache
 from tests.support import tutorial
 from tests.support.days import DAY
 from tests.support.deals import SIZER, Deal
+from tests.support.requirement_lists import read_requirements
 from wizard.documents.formatting import Formatter
 from wizard.flow.guided.steps import new_project
 from wizard.flow.inventory.places import MAIN_PLACE
@@ -34,7 +35,6 @@ from wizard.model.inputs.answers import with_answers
 from wizard.model.values.text import ENGLISH
 from wizard.model.values.units import GIB
 from wizard.tender.fit_design import DesignFitter
-from wizard.tender.importer.read import read_requirements
 
 GROWTH = "workload.growth_percent_per_year"
 

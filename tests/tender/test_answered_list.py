@@ -11,12 +11,12 @@ import pytest
 import xlsxwriter
 
 from tests.support.documents import sample
+from tests.support.requirement_lists import read_requirements
 from wizard.documents.proofs.collect import collect_proofs
 from wizard.model.values.text import ENGLISH
 from wizard.persistence.languages import language
 from wizard.tender.answered_list import fill_requirement_list
 from wizard.tender.answers import propose_answer
-from wizard.tender.importer.read import read_requirements
 
 PROOFS = collect_proofs(sample.offer())
 REQUIREMENT = "Mindestens 3 Server"

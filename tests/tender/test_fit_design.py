@@ -8,6 +8,7 @@ from random import Random
 import pytest
 
 from tests.support.days import DAY
+from tests.support.requirement_lists import read_requirements
 from tests.support.tender.answers import PROJECT
 from tests.support.tender.bids import sizer_with_firm_prices
 from tests.support.tender.fitting import EMPTY, PRESCRIBED, offer_of, write_list
@@ -25,7 +26,6 @@ from wizard.tender.advice_text import describe_fix
 from wizard.tender.answers import answer_requirements, set_bidder_answer
 from wizard.tender.bid_files import build_bid_bundle
 from wizard.tender.fit_design import DesignAdvice, DesignFitter, apply_fix
-from wizard.tender.importer.read import read_requirements
 
 pytestmark = pytest.mark.slow
 

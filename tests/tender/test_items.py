@@ -8,6 +8,7 @@ import pytest
 from tests.support.days import DAY
 from tests.support.deals import deal_of
 from tests.support.importers.books import write_workbook
+from tests.support.requirement_lists import read_requirements
 from tests.support.tender.fitting import EMPTY, offer_of, write_list
 from wizard.cli import main
 from wizard.flow.sizing import bundled_sizer
@@ -18,7 +19,6 @@ from wizard.tender.advice_text import describe_fix
 from wizard.tender.answers import answer_requirements, change_bidder_answer, check_answers
 from wizard.tender.citing import toggle_fact
 from wizard.tender.fit_design import DesignFitter, apply_fix
-from wizard.tender.importer.read import read_requirements
 from wizard.tender.items import bid_facts
 from wizard.tender.row_states import row_state
 from wizard.tender.tasks import amount_tasks, answer_tasks, backup_tasks, growth_tasks, price_tasks

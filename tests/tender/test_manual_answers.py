@@ -11,6 +11,7 @@ import pytest
 import xlsxwriter
 
 from tests.support.documents import sample
+from tests.support.requirement_lists import read_requirements
 from wizard.model.inputs.project import Project
 from wizard.model.inputs.tender import Answer
 from wizard.persistence.languages import language
@@ -21,7 +22,6 @@ from wizard.tender.answers import (
     describe_answer_status,
     set_bidder_answer,
 )
-from wizard.tender.importer.read import read_requirements
 
 OFFER = sample.offer()
 CERTIFICATION_REQUIREMENT = "Der Bieter ist nach ISO 27001 zertifiziert"

@@ -3,8 +3,8 @@
 import pytest
 
 from tests.support.documents import sample
+from tests.support.requirement_lists import read_requirements
 from wizard.tender.answers import answer_requirements, set_bidder_answer
-from wizard.tender.importer.read import read_requirements
 
 OFFER = sample.offer()
 

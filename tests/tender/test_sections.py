@@ -13,6 +13,7 @@ import pytest
 from tests.support.days import DAY
 from tests.support.engine.chosen_designs import offer_of
 from tests.support.project_folders import sent_project
+from tests.support.requirement_lists import read_requirements
 from tests.support.tender.answers import PROJECT, proofs, read_rows
 from tests.support.tender.verdicts import verdict, verdicts
 from wizard.cli import main
@@ -26,7 +27,6 @@ from wizard.model.inputs.tender import Requirement, SectionMachine
 from wizard.persistence.projects import read_project, write_project
 from wizard.tender.answers import answer_requirements, propose_answer
 from wizard.tender.fit_design import DesignFitter
-from wizard.tender.importer.read import read_requirements
 from wizard.tender.sections import choose_machine, find_sections
 
 

@@ -9,6 +9,7 @@ import pytest
 from openpyxl import load_workbook
 
 from tests.support.days import DAY
+from tests.support.requirement_lists import read_requirements
 from tests.support.tender.answers import PROJECT
 from tests.support.tender.fitting import EMPTY, PRESCRIBED, offer_of, write_list
 from tests.support.tutorial import load_prices
@@ -31,7 +32,6 @@ from wizard.tender.citing import with_status
 from wizard.tender.confirmation import design_digest, record_figures
 from wizard.tender.fact_card import brief_fact, usual_facts
 from wizard.tender.fit_design import DesignFitter, DesignFix, apply_fix
-from wizard.tender.importer.read import read_requirements
 from wizard.tender.products import propose_products
 from wizard.tender.row_states import describe_offered, row_state
 from wizard.tender.unconfirmed import describe_unconfirmed

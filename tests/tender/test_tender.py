@@ -12,6 +12,7 @@ import pytest
 import xlsxwriter
 
 from tests.support.days import DAY
+from tests.support.requirement_lists import read_requirements
 from tests.support.tender.bids import PROJECT, ROWS, SIZER, full_offer, sizer_with_firm_prices, write_buyer_workbook
 from wizard.documents.proofs.collect import collect_proofs
 from wizard.flow.export.preparing import build_full_offer
@@ -24,7 +25,6 @@ from wizard.tender.answers import answer_requirements, propose_answer, set_bidde
 from wizard.tender.bid_files import build_bid_bundle, write_bid_bundle
 from wizard.tender.buyer_files.csv_writer import fill_csv
 from wizard.tender.buyer_files.workbook_writer import fill_workbook
-from wizard.tender.importer.read import read_requirements
 
 GERMAN = language("de")
 
@@ -243,7 +243,7 @@ def test_arbitrary_text_can_be_written_to_a_cell(buyers, text):
     filled = fill_workbook(buyers.read_bytes(), {"Anforderungen & mehr": {(5, 5): text, (40, 1): "locked row"}})
     book = openpyxl.load_workbook(io.BytesIO(filled.content))
     assert book["Anforderungen & mehr"]["F5"].value == text.replace("\x00", "")
-    assert filled.written_count == 1
+    assert len(filled.cells) == 1
     assert [str(reason) for reason in filled.refused] == ["B40: is locked"]
 
 

@@ -11,6 +11,7 @@ import xlsxwriter
 
 from tests.support.days import DAY
 from tests.support.importers.books import write_workbook
+from tests.support.requirement_lists import read_requirements
 from tests.support.tender.answers import PROJECT, proofs
 from tests.support.tender.verdicts import verdicts
 from wizard.cli import main
@@ -22,7 +23,6 @@ from wizard.persistence.projects import read_project, write_project
 from wizard.tender.answered_list import fill_requirement_list
 from wizard.tender.answers import propose_answer, set_bidder_answer
 from wizard.tender.confirmation import record_hardware
-from wizard.tender.importer.read import read_requirements
 from wizard.tender.service import TenderService
 
 pytestmark = pytest.mark.slow
@@ -62,7 +62,7 @@ def test_every_list_is_filled_in_one_copy(tmp_path: Path) -> None:
     filled = fill_requirement_list(path, listed, answers, ENGLISH)
     book = openpyxl.load_workbook(io.BytesIO(filled.content))
     assert [book["Software"]["A2"].value, book["Servers"]["D2"].value] == ["Compliant", "Y"]
-    assert (filled.written_count, filled.recalculated) == (2, 1)
+    assert (len(filled.cells), filled.recalculated) == (2, 1)
     assert book["Cover"]["B2"].value.startswith("=COUNTIF")
     assert [len(book[name].data_validations.dataValidation) for name in ("Software", "Servers")] == [1, 1]
 

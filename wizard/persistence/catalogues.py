@@ -57,7 +57,8 @@ def catalogue_of(own: Path | None) -> Catalogue:
     """Return the user's own catalogue, or the bundled one if there is none."""
     if own is None:
         return bundled_catalogue()
-    return _with_bundled_classes(with_corrected_servers(read_catalogue(own), bundled_catalogue()))
+    corrected = with_corrected_servers(read_catalogue(own), bundled_catalogue())
+    return _with_listed_parts(_with_bundled_classes(corrected))
 
 
 def read_catalogue_for_editing(own: Path | None) -> tuple[Catalogue, StoredVersion | None]:
@@ -67,6 +68,15 @@ def read_catalogue_for_editing(own: Path | None) -> tuple[Catalogue, StoredVersi
     # The version comes first, so that a save by someone else in between is detected as a conflict later.
     origin = StoredVersion(own, content_version(read_bytes(own)))
     return catalogue_of(own), origin
+
+
+def _with_listed_parts(catalogue: Catalogue) -> Catalogue:
+    """Add the parts that each list has priced. Release 0.4.0 recorded only those with an alias."""
+    mappings = []
+    for mapping in catalogue.price_lists:
+        listed = tuple(dict.fromkeys((*mapping.listed, *mapping.aliases.values())))
+        mappings.append(mapping.model_copy(update={"listed": listed}))
+    return catalogue.model_copy(update={"price_lists": mappings})
 
 
 def _with_bundled_classes(catalogue: Catalogue) -> Catalogue:

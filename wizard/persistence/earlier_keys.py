@@ -1,8 +1,8 @@
 """Translate the references in earlier files, which depend on English wording, into keys.
 
 Such files store an accepted warning as ``rule/checksum`` of its templates, and a tender link as the name of its figure.
-``resources/earlier_keys.json`` is frozen: it describes those files, so no rewording changes it. References are
-translated when they are looked up, so that opening a project changes nothing in it.
+``resources/earlier_keys.json`` is frozen: it describes those files, so no rewording changes it. A project's
+references are translated when it is opened, and the findings of a sent result when they are looked up.
 """
 
 from __future__ import annotations

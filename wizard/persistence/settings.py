@@ -15,6 +15,7 @@ from wizard.model.imported.column_mappings import MachineMapping, RequirementMap
 from wizard.model.inputs.offer_terms import DAY_RATE_PATTERN
 from wizard.model.parts.price_mapping import MAX_SAVED_MAPPINGS, PriceMapping
 from wizard.model.values.faults import FileFault
+from wizard.persistence.earlier_settings import document_chapters
 from wizard.persistence.files import read_json, write_file
 from wizard.persistence.home import FOLDER_VARIABLE as FOLDER_VARIABLE
 from wizard.persistence.home import RECENT_FILES, create_private_folder
@@ -72,10 +73,8 @@ class Settings(BaseModel):
     brand: str | None = None
     """The folder of the branding for offers; if unset, the default style is used."""
 
-    document: str = ""
-    """The default edition of an offer."""
-    chapters: dict[str, tuple[str, ...]] = {}
-    """The selected chapters by edition, where they differ from its defaults."""
+    document_chapters: dict[str, tuple[str, ...]] = {}
+    """The selected chapters of the offer and of the annex, where they differ from the defaults."""
     house_standard: str = ""
     """The design standard that new projects start with, as JSON."""
     usual_margin: str = ""
@@ -156,6 +155,8 @@ def _stored_values() -> dict[str, Any] | None:
         return None
     if not isinstance(data, dict):
         return None
+    if "document_chapters" not in data:
+        data["document_chapters"] = document_chapters(data)
     return {name: data[name] for name in Settings.model_fields if name in data}
 
 

@@ -12,6 +12,7 @@ from pydantic import ValidationError
 from wizard.model.inputs.tender import EarlierAnswer
 from wizard.model.values.faults import FileFault, describe_os_error
 from wizard.model.values.units import MB
+from wizard.persistence.earlier_projects import add_figure_key
 from wizard.persistence.faults import SaveFault
 from wizard.persistence.files import read_json, write_file
 from wizard.persistence.home import create_private_folder, settings_path
@@ -38,6 +39,8 @@ def read_answer_history() -> tuple[EarlierAnswer, ...]:
     answers = []
     for entry in entries[:MAX_ANSWERS]:
         with suppress(ValidationError):
+            if isinstance(entry, dict) and isinstance(entry.get("answer"), dict):
+                add_figure_key(entry["answer"])
             answers.append(EarlierAnswer.model_validate(entry))
     return tuple(answers)
 

@@ -19,7 +19,6 @@ from wizard.model.inputs.tender import (
 from wizard.model.labels.names import join_texts
 from wizard.model.values.text import Text
 from wizard.model.values.units import SECONDS_PER_DAY, SECONDS_PER_MINUTE
-from wizard.persistence.earlier_keys import figure_key
 from wizard.tender.condition_checks import proves_condition
 from wizard.tender.parsing.conditions import RequirementCondition
 
@@ -66,8 +65,7 @@ def _describe_figure(proof: Proof) -> Text:
 
 def find_figure(link: FigureLink, proofs: Sequence[Proof]) -> Proof | None:
     """Return the linked figure, or None if the design lacks it or one of its attributes."""
-    key = link.key or figure_key(link.figure)
-    return next((proof for proof in proofs if proof.key == key and proof.kinds >= set(link.kinds)), None)
+    return next((proof for proof in proofs if proof.key == link.key and proof.kinds >= set(link.kinds)), None)
 
 
 def _value_unit(proof: Proof) -> _ValueUnit:

@@ -51,7 +51,7 @@ def test_each_cable_has_a_row_in_the_document() -> None:
 
 
 def test_the_workbook_counts_the_cables_of_each_kind() -> None:
-    sheet = openpyxl.load_workbook(io.BytesIO(workbook(OFFER, ENGLISH)), data_only=True)["Cabling"]
+    sheet = openpyxl.load_workbook(io.BytesIO(workbook(OFFER, ENGLISH, edition="complete")), data_only=True)["Cabling"]
     rows = [[cell.value for cell in row] for row in sheet.iter_rows(min_row=4)]
     assert [tuple(row[:7]) for row in rows] == ROWS
     assert [row[8:] for row in rows] == [["DAC, 1 m", 1], ["DAC, 3 m", 2], ["Total", 3]]

@@ -196,7 +196,8 @@ def test_fleet_total_includes_compute_nodes_and_shared_costs() -> None:
 
 def sheet_rows(name: str) -> Iterator[tuple[object, ...]]:
     """Yield the rows of a sheet without trailing empty cells."""
-    for row in openpyxl.load_workbook(io.BytesIO(workbook(known_offer(), ENGLISH)), data_only=True)[name].iter_rows():
+    content = workbook(known_offer(), ENGLISH, edition="complete")
+    for row in openpyxl.load_workbook(io.BytesIO(content), data_only=True)[name].iter_rows():
         values = [cell.value for cell in row]
         while values and values[-1] is None:
             values.pop()
@@ -224,7 +225,7 @@ def test_calculation_row_precedes_and_references_its_inputs() -> None:
     calculation = Calculation("x", Text("All"), "sum(sizes) * times", inputs, 24, "pieces", ("demand.growth",))
     offer = replace(known_offer(), assessment=replace(known_offer().assessment, calculations=(calculation,)))
     offer = replace(offer, sized=replace(offer.design, calculations=()))
-    book = openpyxl.load_workbook(io.BytesIO(workbook(offer, ENGLISH)))
+    book = openpyxl.load_workbook(io.BytesIO(workbook(offer, ENGLISH, edition="complete")))
     rows = [[cell.value or None for cell in row] for row in book["Calculations"].iter_rows(min_row=3)]
     assert rows == [
         ["Figure", "Result", "Unit", "Formula", "Rules", None, None, None, None],

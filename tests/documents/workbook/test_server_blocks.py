@@ -82,7 +82,7 @@ def deal():
 
 class Sheets(FormulaEvaluator):
     def __init__(self, offer):
-        super().__init__(workbook(offer, ENGLISH))
+        super().__init__(workbook(offer, ENGLISH, edition="complete"))
 
     def row(self, line):
         return int(next(cell[1:] for cell, value in self.held("Bill").items() if value == line.position))

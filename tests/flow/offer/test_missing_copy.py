@@ -19,12 +19,16 @@ GROUPS = [sites.servers(30), sites.servers(24, name="Test", standby=False)]
 WARNING = "24 VMs have no off-site copy"
 
 
+def mbps_needed(offer):
+    return sum(link.mbps_needed * link.count for link in offer.design.standby.links)
+
+
 def partial_standby(rpo=180, **fields):
     return sites.standby(availability={"site_rpo_minutes": rpo}, groups=GROUPS, **fields)
 
 
 def mbps_for_all_vms():
-    return int(offer_for(partial_standby()).design.standby.total_mbps_needed)
+    return int(mbps_needed(offer_for(partial_standby())))
 
 
 def plain(text):
@@ -94,7 +98,7 @@ def test_a_sent_revision_keeps_the_copy_job_that_its_link_was_sized_for():
     assert WARNING in runbook
     sent = offer_of(project)
     following = offer_of(with_next_revision(project, "same-hardware"))
-    assert [offer.design.standby.total_mbps_needed for offer in (sent, following)] == [22, 43]
+    assert [mbps_needed(offer) for offer in (sent, following)] == [22, 43]
     assert (following.total_net, following.design.vms_without_copy) == (sent.total_net, 0)
 
 

@@ -97,7 +97,8 @@ def test_a_heading_discount_is_in_its_section_unless_the_heading_spans_locations
         assert [group.key for group in outside] == spanning
         inside = [group for section in sections for group in own_headings(section, offer) if group.discounts]
         discounts = sum(group.discounts[0].once_net for group in inside + outside)
-        assert sum(section.net("once") for section in sections) - discounts == offer.once_net
+        counted = [line for section in sections for line in section.lines if line.counted]
+        assert sum(line.net for line in counted if line.per == "once") - discounts == offer.once_net
 
 
 @pytest.mark.parametrize(("features", "place"), [((), ""), (("branch",), "Works")])

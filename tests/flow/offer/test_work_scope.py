@@ -33,7 +33,6 @@ from wizard.model.values.text import ENGLISH
 from wizard.persistence.brands import read_brand, replace_brand
 from wizard.persistence.languages import language
 from wizard.persistence.projects import project_text
-from wizard.persistence.settings import update_settings
 
 pytestmark = pytest.mark.slow
 OWN_TEXT = "We migrate your VMs at the weekend."
@@ -161,9 +160,7 @@ def test_a_bid_has_the_chapter_only_on_request_and_an_earlier_revision_has_none(
     assert (offer.draft, blocks_of(offer)) == (False, [])
 
 
-def test_only_a_choice_that_knew_the_table_omits_it():
-    update_settings(lambda settings: settings.model_copy(update={"chapters": {"short": ("glance",)}}))
-    assert resolve_edition(Order(), "binding")[1] == {"glance", *WORK_SCOPE_CHAPTERS}
+def test_a_saved_choice_omits_the_table():
     without_table = DEFAULT_CHAPTERS["offer"] - {"vms"}
     save_edition("offer", without_table)
     assert resolve_edition(Order(), "binding")[1] == without_table

@@ -48,7 +48,7 @@ def test_discounts_freight_and_options(tmp_path, rows, prices):
     blocks = blocks_of(tmp_path, *rows)
     assert [block.server.quote.unit_net for block in blocks if block.role != "unused"] == prices
     assert check_total(blocks).is_met
-    assert not blocks[0].server.quote.may_include_tax
+    assert "tax_percent" not in {doubt.term for doubt in blocks[0].server.quote.doubts}
 
 
 def test_the_net_total_is_the_gross_total_less_the_tax_at_every_rate(tmp_path):
@@ -154,4 +154,4 @@ def test_only_a_service_for_each_server_goes_with_it(tmp_path, rows, roles):
     ],
 )
 def test_prices_that_may_include_tax_are_marked(tmp_path, rows):
-    assert blocks_of(tmp_path, SERVER, *rows)[0].server.quote.may_include_tax
+    assert "tax_percent" in {doubt.term for doubt in blocks_of(tmp_path, SERVER, *rows)[0].server.quote.doubts}

@@ -167,7 +167,8 @@ def test_a_title_is_read_above_headings_that_are_hardly_known(tmp_path):
     path = tmp_path / "quote.csv"
     path.write_text("All prices in USD\nDescription,Qty,Price incl. VAT\nSetup,2,1200\n", encoding="utf-8")
     (quote,) = read_quote(path)
-    assert (quote.unit_net, quote.currency, quote.may_include_tax) == (1200, "USD", True)
+    assert (quote.unit_net, quote.currency) == (1200, "USD")
+    assert "tax_percent" in {doubt.term for doubt in quote.doubts}
 
 
 def test_the_terminal_names_each_doubt_and_its_flag(tmp_path, capsys):

@@ -17,6 +17,7 @@ from wizard.flow.sizing import Sizer
 from wizard.model.inputs.project import Project
 from wizard.model.parts.topology import Topology
 from wizard.model.values.text import ENGLISH
+from wizard.persistence.earlier_projects import update_fields
 from wizard.persistence.projects import project_text
 
 MESH = {"preferences.topology": "hci-ceph-mesh", "preferences.max_nodes_per_site": None}
@@ -147,7 +148,9 @@ def test_copy_warning_is_accepted_if_an_older_project_accepted_all_four(stored: 
         {"warning": "backup.offsite_copies/d1b60229", "reason": "Later"},
         {"warning": "backup.offline_copies/0019997d", "reason": "Later"},
     )
-    offer = size_and_build_offer(example_with_answers(answers={"offer.set_aside": waivers[:stored]}))
+    fields = {"offer": {"set_aside": list(waivers[:stored])}}
+    update_fields(fields)
+    offer = size_and_build_offer(example_with_answers(answers={"offer.set_aside": fields["offer"]["set_aside"]}))
     assert [entry.reason for entry in offer.accepted] == reasons
 
 

@@ -4,6 +4,7 @@ import json
 
 import pytest
 
+from tests.support.requirement_lists import read_requirements
 from wizard.importers.columns.headings import heading_variants
 from wizard.importers.files import limits, tables
 from wizard.importers.price_list import open_price_list
@@ -11,7 +12,6 @@ from wizard.importers.read_inventory import import_files
 from wizard.importers.server_quote import open_quote
 from wizard.importers.sniffing import sniff_kind
 from wizard.model.values.faults import FileFault
-from wizard.tender.importer.read import read_requirements
 
 LIMIT = limits.LINE_CHARACTERS
 HEADER = "Name,vCPU,RAM GB,Disk GB"

@@ -9,11 +9,11 @@ import pytest
 
 from tests.support.importers.books import Rows, write_workbook
 from tests.support.prices.price_lists import read_price_list
+from tests.support.requirement_lists import read_requirements
 from wizard.flow.inventory.machine_lists import read_machine_list
 from wizard.importers.read_inventory import import_files
 from wizard.model.values.text import ENGLISH
 from wizard.model.values.units import GIB
-from wizard.tender.importer.read import read_requirements
 
 
 def write_list(folder: Path, text: str, encoding: str = "utf-8") -> Path:

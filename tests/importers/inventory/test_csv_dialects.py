@@ -13,11 +13,11 @@ from hypothesis import strategies as st
 
 from tests.support.prices.price_lists import read_price_list
 from tests.support.property_runs import EXAMPLES_OVERRIDE, example_count
+from tests.support.requirement_lists import read_requirements
 from wizard.importers.read_inventory import import_files
 from wizard.model.imported.column_meanings import OpenQuestions
 from wizard.model.imported.inventory import Inventory
 from wizard.model.values.faults import FileFault
-from wizard.tender.importer.read import read_requirements
 
 pytestmark = pytest.mark.slow
 

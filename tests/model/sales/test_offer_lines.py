@@ -71,10 +71,10 @@ def test_the_price_of_one_server_includes_what_divides_among_all(quantity, field
     assert [block.net_per_server for block in section.blocks] == [price]
 
 
-def test_a_sections_one_off_sum_leaves_out_yearly_items_and_options():
+def test_the_price_of_a_server_leaves_out_yearly_items_and_options():
     option = offer_line("chassis", 1, 4000, group="backup", kind="optional", server=replace(NODES, count=1))
     (section,) = bill_sections(offer_with(CHASSIS, replace(MODULES, per="year"), option))
-    assert (section.net("once"), [block.net_per_server for block in section.blocks]) == (15_000, [5000, None])
+    assert [block.net_per_server for block in section.blocks] == [5000, None]
 
 
 def test_a_servers_parts_form_one_block_and_a_removed_item_stays_where_it_was():
@@ -136,13 +136,6 @@ def test_the_order_list_adds_up_each_article_that_is_sold():
 def test_cards_in_ocp_form_are_ordered_for_each_server_and_not_as_spares():
     cards = offer_line("card", 9, server=NODES, article=Article(ocp_per_server=2))
     assert (cards.ocp_quantity, replace(cards, key="nodes/card#spares").ocp_quantity) == (6, 0)
-
-
-def test_a_heading_stands_beside_the_total_only_if_none_of_its_prices_counts():
-    title = offer_line("title", kind="text")
-    option = offer_line("rail", kind="optional")
-    headings = [offer_with(*lines).groups[0] for lines in ([title, option], [option, CHASSIS], [title])]
-    assert [heading.beside for heading in headings] == ["optional", None, None]
 
 
 def test_the_offers_discount_is_shared_by_its_headings_to_the_cent():

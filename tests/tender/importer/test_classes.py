@@ -6,9 +6,9 @@ from pathlib import Path
 
 import pytest
 
+from tests.support.requirement_lists import read_requirements
 from wizard.model.inputs.tender import TenderAnswer
 from wizard.model.values.faults import FileFault
-from wizard.tender.importer.read import read_requirements
 
 E, B, I, U = "exclusion", "evaluated", "information", "unknown"  # noqa: E741
 CASES = (

@@ -6,10 +6,10 @@ import docx
 import openpyxl
 import pytest
 
+from tests.support.requirement_lists import read_requirements
 from wizard.importers.files import limits
 from wizard.importers.sniffing import sniff_kind
 from wizard.model.values.faults import FileFault
-from wizard.tender.importer.read import read_requirements
 
 THREE = "At least 3 servers"
 MEMORY = "At least 3.84 TB, usable"

@@ -27,7 +27,6 @@ from wizard.model.inputs.brand import Brand
 from wizard.model.sales.offer import Offer
 from wizard.model.values.text import Language
 
-_DEFAULT_STYLE = BrandStyle()
 _MAX_LOGO_SIZE = (170.0, 36.0)
 _LOGO_GAP = 6.0
 _HEADER_DISTANCE = 24.0
@@ -55,11 +54,6 @@ def offer_docx(
         offer, language, brand_style.look.measure, edition, brand, chapters, fits, pages_flow=True
     )
     return _write_document(file, document, brand_style)
-
-
-def render_docx(document: Document, brand_style: BrandStyle = _DEFAULT_STYLE) -> bytes:
-    """Render a document as a Word file with a branding's logo, colours and letterhead."""
-    return _write_document(_empty_file(brand_style, document.language), document, brand_style)
 
 
 def _empty_file(brand_style: BrandStyle, language: Language) -> Any:

@@ -51,6 +51,11 @@ class CellIndex:
             row += 1 + len(calculation.inputs)
         self.end_row = row
 
+    def leave_out_calculations(self) -> None:
+        """Let every figure be written as a value, because the workbook gets no calculations sheet."""
+        self.entries.clear()
+        self._first_by_key.clear()
+
     def register_input(self, figure: object, cell: str) -> None:
         """Record that an input figure is on another sheet; ``local_reference`` may be a formula."""
         if isinstance(figure, TracedNumber):

@@ -19,7 +19,6 @@ class ZfsPoolSpace:
     """Space accounting of an empty pool; sizes in bytes."""
 
     vdev_bytes: int
-    metaslab_bytes: int
     metaslabs: int
     deflate: int
     """Visible bytes of each 512 bytes on disk, fixed for blocks of 128 KiB."""
@@ -179,7 +178,6 @@ def _cached_pool_space(vdev: Vdev, vdevs: int, disk_bytes: int, rules: Rulebook)
     slop = _slop_bytes(normal, log, rules)
     return ZfsPoolSpace(
         vdev_bytes=vdev_bytes,
-        metaslab_bytes=slab_bytes,
         metaslabs=slabs,
         deflate=deflate,
         normal_bytes=normal,

@@ -24,8 +24,7 @@ def warning_keys(finding: Finding) -> list[str]:
 def _reasons_by_key(terms: OfferTerms) -> dict[str, str]:
     reasons: dict[str, str] = {}
     for waiver in terms.set_aside:
-        for key in current_warning_keys(waiver.warning):
-            reasons.setdefault(key, waiver.reason)
+        reasons.setdefault(waiver.warning, waiver.reason)
     return reasons
 
 
@@ -72,5 +71,5 @@ def without_waivers(terms: OfferTerms, findings: Iterable[Finding]) -> OfferTerm
     keys: set[str] = set()
     for finding in findings:
         keys.update(warning_keys(finding))
-    waivers = tuple(waiver for waiver in terms.set_aside if keys.isdisjoint(current_warning_keys(waiver.warning)))
+    waivers = tuple(waiver for waiver in terms.set_aside if waiver.warning not in keys)
     return terms.model_copy(update={"set_aside": waivers})

@@ -17,8 +17,8 @@ from wizard.model.values.text import Text
 def missing_parts(catalogue: Catalogue, mapping: PriceMapping, mentioned: Set[str]) -> tuple[Part, ...]:
     """Return the parts on sale that earlier lists of this layout priced, and that neither it nor another list has."""
     earlier = _earlier_list(catalogue, mapping)
-    elsewhere = {part_id for other in catalogue.price_lists if other is not earlier for part_id in _parts_of(other)}
-    missing = (part_id for part_id in _parts_of(earlier) if part_id not in mentioned and part_id not in elsewhere)
+    elsewhere = {part_id for other in catalogue.price_lists if other is not earlier for part_id in other.listed}
+    missing = (part_id for part_id in earlier.listed if part_id not in mentioned and part_id not in elsewhere)
     parts = (catalogue.parts.get(part_id) for part_id in missing)
     return tuple(part for part in parts if part is not None and part.available and part.price.is_own)
 
@@ -41,11 +41,6 @@ def parts_marked_as_used(missing: Sequence[Part], rows: Sequence[PriceRow], mapp
 
 def _earlier_list(catalogue: Catalogue, mapping: PriceMapping) -> PriceMapping:
     return next((other for other in catalogue.price_lists if other.headings == mapping.headings), PriceMapping())
-
-
-def _parts_of(mapping: PriceMapping) -> tuple[str, ...]:
-    """Return the parts that lists of a layout have priced. Release 0.4.0 recorded only those with an alias."""
-    return tuple(dict.fromkeys((*mapping.listed, *mapping.aliases.values())))
 
 
 def with_listed_parts(

@@ -136,7 +136,6 @@ def rename_inventory(inventory: StoredInventory, rename: Renamer) -> StoredInven
         choices=inventory.choices.model_copy(update={"excluded": excluded, "targets": targets}),
         average_disks=inventory.average_disks,
         derived_used=inventory.derived_used,
-        derived_iops=inventory.derived_iops,
         estimates=inventory.estimates,
         estimated=inventory.estimated,
         has_list=inventory.has_list,

@@ -31,7 +31,7 @@ def build_drill(project: Project, design: Design) -> FailureDrill:
 
 
 def can_drill(design: Design) -> bool:
-    """Return whether a design has nodes and cabling; one that a script built may have no cabling.
+    """Return whether a design has nodes and cabling.
 
     A mesh of dozens of nodes cannot be built, and has too many cables to try.
     """

@@ -293,8 +293,6 @@ class StoredInventory(InputModel):
     """The groups' disk sizes that are averages, in bytes. Any other difference from a VM's own size is an edit."""
     derived_used: Annotated[tuple[int, ...], Field(max_length=100_000)] = ()
     """The groups' values of ``disk_used`` as they were derived; any other is an edit."""
-    derived_iops: Annotated[tuple[int, ...], Field(max_length=100_000)] = ()
-    """Has no effect; files of earlier releases contain it."""
     vms: Annotated[tuple[SourceVm, ...], Field(max_length=1_000_000)] = ()
     """The VMs and containers. An import of more than 50,000 keeps only their groups."""
     hosts: Annotated[tuple[SourceHosts, ...], Field(max_length=10_000)] = ()

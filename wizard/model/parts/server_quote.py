@@ -43,11 +43,6 @@ class ServerQuote:
     stated: StatedTerms = field(default_factory=StatedTerms, compare=False, repr=False)
     """What the file says about all its prices."""
 
-    @property
-    def may_include_tax(self) -> bool:
-        """Whether the user has to say how much tax the prices include."""
-        return any(doubt.term == "tax_percent" for doubt in self.doubts)
-
 
 def adds_up(amount: Decimal, total: Decimal | None, pieces: int) -> bool:
     """Return whether an amount is a stated total, except for the rounding of each piece's price to a cent."""

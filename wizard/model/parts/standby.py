@@ -78,11 +78,6 @@ class Standby:
         """Whether only VMs with a backup can be taken over."""
         return self.method == "backup-sync"
 
-    @property
-    def total_mbps_needed(self) -> int:
-        """The bandwidth that all links need together."""
-        return sum(link.mbps_needed * link.count for link in self.links)
-
 
 class VmCoverage(NamedTuple):
     """The numbers of VMs that are taken over and left out, counting every branch."""

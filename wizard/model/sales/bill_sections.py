@@ -73,10 +73,6 @@ class BillSection:
         """All positions in order."""
         return tuple(line for block in self.blocks for line in block.lines)
 
-    def net(self, per: str) -> Decimal:
-        """Return the sum of the counted positions that are paid ``once`` or each ``year``, before discounts on sums."""
-        return sum((line.net for line in self.lines if line.counted and line.per == per), ZERO)
-
 
 def with_spares_apart(section: BillSection) -> BillSection:
     """Return a section with its spares in a last block, so that a block of servers sums only the servers."""

@@ -38,11 +38,6 @@ class FilledFile:
     recalculated: int = 0
     """The number of dependent formulas on any sheet, which are recalculated when the file is opened."""
 
-    @property
-    def written_count(self) -> int:
-        """The number of cells written."""
-        return len(self.cells)
-
 
 def fill_workbook(
     content: bytes, cells: Mapping[str, CellTexts], numbers: Mapping[str, SheetNumbers] | None = None

@@ -29,27 +29,6 @@ _DATA_FILE = re.compile(r"\s*(\{|<[?!a-zA-Z]|\[\s*[{\"])")
 """The start of JSON, XML or a web page, such as ``[{`` or ``<?xml``."""
 
 
-def read_requirements(path: Path, overrides: Mapping[str, str] | None = None) -> RequirementList:
-    """Read a requirement list.
-
-    Parameters
-    ----------
-    path
-        The buyer's original workbook, CSV file, Word document or text file.
-    overrides
-        Headings for fields that cannot be detected. ``Sheet/field`` applies to one sheet only.
-
-    Raises
-    ------
-    FileFault
-        If the file cannot be read, or no column holds the requirements.
-    """
-    _, requirements = open_requirements(path, overrides)
-    if requirements is None:
-        raise missing_list_fault(path)
-    return requirements
-
-
 def missing_list_fault(path: Path) -> FileFault:
     return FileFault(path.name, [Text("no requirements column was found; specify it with --map text=HEADING")])
 

@@ -1,0 +1,71 @@
+"""Bring the fields of a project that an earlier release wrote up to date, before they are validated.
+
+A project is its sent revision only while it equals the one that the revision stores, so both are changed alike.
+Whatever has an unexpected shape is left for the validation to report.
+"""
+
+from __future__ import annotations
+
+from typing import Any
+
+from wizard.persistence.earlier_keys import current_warning_keys, figure_key
+
+Fields = dict[str, Any]
+
+
+def update_fields(fields: Fields) -> None:
+    """Update a project's fields in place, with those of its revisions."""
+    revisions = [revision for revision in _objects(fields, "revisions") if isinstance(revision.get("asked"), dict)]
+    _keep_demand_without_mail_gateways(fields, revisions)
+    for project in (fields, *(revision["asked"] for revision in revisions)):
+        _object(project, "inventory").pop("derived_iops", None)
+        for answer in _objects(project, "tender"):
+            add_figure_key(answer)
+        _replace_warning_checksums(_object(project, "offer"))
+
+
+def _object(fields: Fields, name: str) -> Fields:
+    value = fields.get(name)
+    return value if isinstance(value, dict) else {}
+
+
+def _objects(fields: Fields, name: str) -> list[Fields]:
+    values = fields.get(name)
+    if not isinstance(values, list):
+        return []
+    return [value for value in values if isinstance(value, dict)]
+
+
+def _keep_demand_without_mail_gateways(fields: Fields, revisions: list[Fields]) -> None:
+    """Plan no mail gateway VMs for offers that were sent without them, nor for the draft that follows such an offer."""
+    for revision in revisions:
+        asked = revision["asked"]
+        is_known = revision.get("has_mail_gateway_vms") or asked.get("own_mail_gateway_hosts")
+        if is_known or not asked.get("mail_gateways"):
+            continue
+        asked["own_mail_gateway_hosts"] = True
+        if revision is revisions[-1]:
+            fields["own_mail_gateway_hosts"] = True
+
+
+def add_figure_key(answer: Fields) -> None:
+    """Give a tender answer's link the key of the figure that it names in English."""
+    link = _object(answer, "link")
+    name = link.get("figure")
+    if isinstance(name, str) and not link.get("key"):
+        link["key"] = figure_key(name)
+
+
+def _replace_warning_checksums(terms: Fields) -> None:
+    """Let each accepted warning name its key. One checksum can stand for several warnings."""
+    waivers = _objects(terms, "set_aside")
+    if not waivers or waivers != terms["set_aside"]:
+        return
+    current = []
+    for waiver in waivers:
+        stored = waiver.get("warning")
+        if isinstance(stored, str):
+            current += [waiver | {"warning": key} for key in current_warning_keys(stored)]
+        else:
+            current.append(waiver)
+    terms["set_aside"] = current
