@@ -3,22 +3,18 @@
 import re
 from pathlib import Path
 
-import pytest
-
 import wizard
-from wizard.importers.files.possessive import optional, repeated
+from wizard.importers.files.possessive import repeated
 
 
-@pytest.mark.parametrize("group", [optional, repeated])
-def test_a_group_that_fails_halfway_consumes_nothing(group):
-    assert re.match(group("<(?:Z|AA)1"), "<AB1").group() == ""
-    assert re.fullmatch(group("ab?c"), "a") is None
+def test_a_group_that_fails_halfway_consumes_nothing():
+    assert re.match(repeated("<(?:Z|AA)1"), "<AB1").group() == ""
+    assert re.fullmatch(repeated("ab?c"), "a") is None
 
 
-@pytest.mark.parametrize(("group", "matched"), [(optional, "ab"), (repeated, "abab")])
-def test_a_group_never_backtracks(group, matched):
-    assert re.match(group("ab"), "ababa").group() == matched
-    assert re.match(group("ab") + "ab", matched) is None
+def test_a_group_never_backtracks():
+    assert re.match(repeated("ab"), "ababa").group() == "abab"
+    assert re.match(repeated("ab") + "ab", "abab") is None
 
 
 def test_no_other_module_writes_a_possessive_group():

@@ -9,11 +9,6 @@ from __future__ import annotations
 _NEVER = "(?!)"
 
 
-def optional(pattern: str) -> str:
-    """Return a group that matches ``pattern`` once if it can, and never backtracks."""
-    return f"(?:{pattern}|{_NEVER})?+"
-
-
 def repeated(pattern: str) -> str:
     """Return a group that matches ``pattern`` as often as it can, and never backtracks."""
     return f"(?:{pattern}|{_NEVER})*+"

@@ -154,15 +154,6 @@ def sheet_parts(archive: zipfile.ZipFile) -> dict[str, str]:
     }
 
 
-def hidden_sheets(archive: zipfile.ZipFile) -> list[str]:
-    """Return the names of the hidden sheets."""
-    return [
-        unescape(sheet[b"name"].decode())
-        for sheet in _read_index(archive, _WORKBOOK_PART)
-        if b"name" in sheet and sheet.get(b"state", b"visible") != b"visible"
-    ]
-
-
 def _read_index(archive: zipfile.ZipFile, part: str) -> list[dict[bytes, bytes]]:
     with archive.open(part) as stream:
         return [_parse_attributes(tag) for tag in _SHEET_INDEX_TAG.findall(stream.read(_CHUNK_BYTES))]
