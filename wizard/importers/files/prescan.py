@@ -14,7 +14,7 @@ import zlib
 from collections.abc import Iterator
 from contextlib import contextmanager
 from html import unescape
-from typing import IO, Final
+from typing import IO, Final, NamedTuple
 
 from wizard.importers.files import limits
 from wizard.importers.files.possessive import repeated
@@ -56,6 +56,9 @@ _ROW_OR_CELL_TAG = re.compile(
 # The cell syntax that all common programs write.
 _PLAIN_COLUMN = re.compile(rb'<c r="([A-Z]{1,3})\d')
 _PLAIN_ROW = re.compile(rb'<c r="[A-Z]{1,3}(\d{1,7})"')
+_CELL_OUTSIDE_USUAL_RANGE = re.compile(rb'<c(?! r="[A-F]?[A-Z]\d{1,5}")[\s/>]')
+"""A cell outside A1:FZ99999, such as ``<c r="XFD7">``, or one whose position is written differently."""
+_USUAL_RANGE_CELLS = 182 * 99_999
 _ROW_TAG = re.compile(rb"<(?:[\w.-]+:)?row\s[^<>]*>")
 _HIDDEN = re.compile(rb"""\shidden\s*=\s*["'](?:1|true)["']""")
 """The attribute in ``<row r="7" hidden="1">``."""
@@ -71,8 +74,15 @@ _ATTRIBUTE = re.compile(rb"""(?:[\w.-]+:)?(\w+)\s*=\s*("[^"<]*+"|'[^'<]*+')""")
 _DECLARATION = re.compile(rb"<!(?:DOCTYPE|ENTITY)", re.IGNORECASE)
 
 
-def validate_xlsx(file: IO[bytes]) -> dict[str, list[int]]:
-    """Reject a malformed or oversized workbook; return the hidden rows of each sheet.
+class SheetScan(NamedTuple):
+    """What the scan of a sheet finds that calamine does not report."""
+
+    hidden_rows: list[int]
+    has_errors: bool
+
+
+def validate_xlsx(file: IO[bytes]) -> dict[str, SheetScan]:
+    """Reject a malformed or oversized workbook; return the scan of each sheet.
 
     Raises
     ------
@@ -81,11 +91,11 @@ def validate_xlsx(file: IO[bytes]) -> dict[str, list[int]]:
     """
     with open_archive(file) as archive:
         entries = archive.infolist()
-        hidden = {entry.filename: _scan_entry(archive, entry) for entry in entries if not _is_custom(entry.filename)}
+        scans = {entry.filename: _scan_entry(archive, entry) for entry in entries if not _is_custom(entry.filename)}
         parts = sheet_parts(archive)
         if any(map(_is_custom, parts.values())):
             raise RefusedError("damaged")
-        return {name: hidden[part] for name, part in parts.items() if hidden.get(part)}
+        return {name: scans[part] for name, part in parts.items() if part in scans}
 
 
 def _is_custom(part: str) -> bool:
@@ -163,21 +173,23 @@ def _parse_attributes(tag: bytes) -> dict[bytes, bytes]:
     return {name: quoted[1:-1] for name, quoted in _ATTRIBUTE.findall(tag)}
 
 
-def _scan_entry(archive: zipfile.ZipFile, entry: zipfile.ZipInfo) -> list[int]:
-    """Read an entry to its end, which verifies its checksum, and measure its cell range if it is XML.
-
-    Returns its hidden rows.
-    """
+def _scan_entry(archive: zipfile.ZipFile, entry: zipfile.ZipInfo) -> SheetScan:
+    """Read an entry to its end, which verifies its checksum, and measure its cell range if it is XML."""
     hidden: list[int] = []
+    has_errors = False
     with archive.open(entry) as stream:
         if not entry.filename.casefold().endswith((".xml", ".rels")):
             while stream.read(_CHUNK_BYTES):
                 pass
-            return hidden
-        box = _BoundingBox()
+            return SheetScan(hidden, has_errors)
+        # Measuring takes half as long as reading, and a sheet within the usual range cannot be too large.
+        needs_measuring = limits.SHEET_CELLS < _USUAL_RANGE_CELLS
         for text in iter_xml_chunks(stream):
             _reject_entities(text)
-            box.add_all_cells(text)
+            if b":c" in text or _CELL_OUTSIDE_USUAL_RANGE.search(text):
+                needs_measuring = True
+            if b' t="e"' in text:
+                has_errors = True
             if b"hidden=" in text:
                 hidden += [
                     int(row)
@@ -185,6 +197,16 @@ def _scan_entry(archive: zipfile.ZipFile, entry: zipfile.ZipInfo) -> list[int]:
                     if _HIDDEN.search(tag)
                     for row in _ROW_NUMBER.findall(tag)
                 ]
+    if needs_measuring:
+        _reject_large_range(archive, entry)
+    return SheetScan(hidden, has_errors)
+
+
+def _reject_large_range(archive: zipfile.ZipFile, entry: zipfile.ZipInfo) -> None:
+    box = _BoundingBox()
+    with archive.open(entry) as stream:
+        for text in iter_xml_chunks(stream):
+            box.add_all_cells(text)
     if box.cell_count() > limits.SHEET_CELLS:
         # The fast scan also counts empty cells, and users often format whole columns, so rescan precisely.
         with archive.open(entry) as stream:
@@ -192,7 +214,6 @@ def _scan_entry(archive: zipfile.ZipFile, entry: zipfile.ZipInfo) -> list[int]:
             for text in iter_xml_chunks(stream):
                 box.add_filled_cells(text)
         box.reject_if_too_large()
-    return hidden
 
 
 def read_xml_part(archive: zipfile.ZipFile, name: str, limit: int) -> Iterator[bytes]:
