@@ -21,6 +21,7 @@ from wizard.documents.offer.source import DocumentSource
 from wizard.model.inputs.offer_terms import KEPT_HEADING
 from wizard.model.labels.names import SALES_UNIT_LABELS
 from wizard.model.sales.offer import Offer, OfferLine
+from wizard.model.values.encoding import decode
 from wizard.model.values.faults import FileFault
 from wizard.model.values.money import to_cents
 from wizard.model.values.text import Language, Text
@@ -73,8 +74,11 @@ def lines_csv(offer: Offer, language: Language, layout: bytes) -> bytes:
     FileFault
         If the layout is invalid or names a field that does not exist.
     """
-    encoding = _detect_encoding(layout)
-    delimiter, (headings, *rows) = _parse_layout(layout.decode(encoding, "replace"))
+    try:
+        decoded = decode(layout)
+    except UnicodeError:
+        raise FileFault.inside(Text("cannot be read as a CSV table: export it again")) from None
+    delimiter, (headings, *rows) = _parse_layout(decoded.text)
     source = bill_source(offer, language)
     target = io.StringIO(newline="")
     writer = csv.writer(target, delimiter=delimiter)
@@ -82,14 +86,7 @@ def lines_csv(offer: Offer, language: Language, layout: bytes) -> bytes:
     for number, line in enumerate(_export_lines(source)):
         values = _field_values(offer, line)
         writer.writerow(_fill_template(cell, values) for cell in rows[-1 if number else 0])
-    return target.getvalue().encode(encoding, "replace")
-
-
-def _detect_encoding(layout: bytes) -> str:
-    try:
-        return "utf-8-sig" if layout.decode().startswith("\ufeff") else "utf-8"
-    except UnicodeDecodeError:
-        return "cp1252"
+    return decoded.encode(target.getvalue())
 
 
 def _parse_layout(text: str) -> tuple[str, list[list[str]]]:

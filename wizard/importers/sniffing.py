@@ -67,7 +67,7 @@ def sniff_kind(path: Path) -> DroppedFileKind:
         if is_pdf(head):
             with path.open("rb") as file:
                 return "offer" if _OWN_PDF.search(file.read(_PDF_HEAD_BYTES)) else "prices"
-        classify = _document_kind if csvtext.looks_like_json_or_xml(head) else _csv_kind
+        classify = _document_kind if csvtext.looks_like_json_or_xml(csvtext.decode_head(head)) else _csv_kind
         return classify(path.name, head)
     except (*prescan.ARCHIVE_ERRORS, FileFault):
         return "unreadable"
@@ -95,11 +95,11 @@ def _document_kind(name: str, head: bytes) -> DroppedFileKind:
         return "inventory"
     if _JSON_LIST.match(text) and count_guest_fields(_JSON_KEY.findall(text)[:_SAMPLE_ROWS]) > 1:
         return "inventory"
-    return "project" if text.lstrip("\ufeff \r\n\t").startswith("{") else "unreadable"
+    return "project" if text.lstrip().startswith("{") else "unreadable"
 
 
 def _csv_kind(name: str, head: bytes) -> DroppedFileKind:
-    if REPORT_MARKER.encode() in head:  # its list of guests comes much later
+    if REPORT_MARKER in csvtext.decode_head(head):  # its list of guests comes much later
         return "inventory"
     table = locate_header(preview.preview_csv(name, head))
     sheet = detect_csv_sheet(name, table.header)

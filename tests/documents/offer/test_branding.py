@@ -14,6 +14,7 @@ from tests.support.documents.reading import pdf_text
 from wizard.assets import AssetKind, asset_folder
 from wizard.documents.offer.branding import BrandError, check_brand
 from wizard.documents.offer.document import offer_source
+from wizard.documents.offer.templating import render_template
 from wizard.model.inputs.brand import Brand, BrandFile
 from wizard.model.values.text import ENGLISH
 from wizard.persistence.brands import read_brand
@@ -98,8 +99,8 @@ def test_invalid_template_is_reported(words: str, said: str) -> None:
         pdf(sample.offer(), ENGLISH, brand=brand_with_letter(words), edition="complete")
 
 
-def test_non_utf8_template_is_rejected() -> None:
-    brand = Brand(texts={("en", "letter"): BrandFile("letter.txt", b"\xff\xfe")})
+def test_binary_template_is_rejected() -> None:
+    brand = Brand(texts={("en", "letter"): BrandFile("letter.txt", logo_file().content)})
     with pytest.raises(BrandError, match="not UTF-8"):
         pdf(sample.offer(), ENGLISH, brand=brand, edition="complete")
 
@@ -152,6 +153,21 @@ def test_invalid_colour_logo_or_font_is_reported(brand: Brand, said: str) -> Non
 def test_invalid_brand_toml_is_reported(toml: str, said: str, tmp_path: Path) -> None:
     (tmp_path / "brand.toml").write_text(toml, encoding="utf-8")
     with pytest.raises(FileFault, match=said):
+        read_brand(tmp_path)
+
+
+@pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16", "cp1252"])
+def test_a_branding_opens_as_windows_editors_save_it(encoding: str, tmp_path: Path) -> None:
+    (tmp_path / "brand.toml").write_text("[texts.de]\nletter = 'grüße.txt'", encoding=encoding)
+    (tmp_path / "grüße.txt").write_text("Schöne Grüße", encoding=encoding)
+    brand = read_brand(tmp_path)
+    assert brand.words("de") == ("Schöne Grüße",)
+    assert render_template(brand.texts["de", "letter"], {}) == "Schöne Grüße"
+
+
+def test_a_binary_brand_toml_is_reported(tmp_path: Path) -> None:
+    (tmp_path / "brand.toml").write_bytes(logo_file().content)
+    with pytest.raises(FileFault, match="is not UTF-8 text"):
         read_brand(tmp_path)
 
 

@@ -118,9 +118,15 @@ def test_long_lists_of_row_numbers_are_truncated() -> None:
     assert format_row_numbers(range(20)).endswith("11 … (+8)")
 
 
-@pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16", "cp1252"])
+@pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16", "utf-16-le", "utf-16-be", "cp1252"])
 def test_csv_encoding_is_detected(encoding: str) -> None:
-    assert decode_text("VM,Größe\r\nä,1\r\n".encode(encoding)).lstrip("\ufeff") == "VM,Größe\r\nä,1\r\n"
+    assert decode_text("VM,Größe\r\nä,1\r\n".encode(encoding)) == "VM,Größe\r\nä,1\r\n"
+
+
+@pytest.mark.parametrize("encoding", ["utf-8", "cp1252"])
+def test_an_umlaut_in_the_last_row_of_a_long_list_is_read(encoding: str) -> None:
+    text = "web01;4;16\n" * 30_000 + "büro;2;8\n"
+    assert decode_text(text.encode(encoding)).endswith("büro;2;8\n")
 
 
 @pytest.mark.parametrize(

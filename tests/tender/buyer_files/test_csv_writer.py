@@ -25,3 +25,15 @@ def test_an_empty_last_field_is_filled_before_an_appended_one():
 def test_byte_order_and_its_mark_are_kept(encoding):
     filled = fill_csv("\ufeffa;ä\r\n".encode(encoding), ";", {(1, 0): "A", (1, 2): "ö"})
     assert filled.content == "\ufeffA;ä;ö\r\n".encode(encoding)
+
+
+@pytest.mark.parametrize("encoding", ["cp1250", "cp1252", "utf-8", "utf-16-le", "utf-16-be"])
+def test_the_buyers_own_text_comes_back_unchanged(encoding):
+    original = "Requirement;Answer\r\nSíť 25 GbE;".encode(encoding, "ignore")
+    assert fill_csv(original, ";", {(2, 1): "erfüllt"}).content == original + "erfüllt".encode(encoding)
+
+
+@pytest.mark.parametrize(("encoding", "answer"), [("ascii", "≥ 2".encode()), ("cp1252", b"? 2")])
+def test_an_answer_loses_only_the_characters_that_the_encoding_lacks(encoding, answer):
+    original = "Größe;".encode(encoding, "ignore")
+    assert fill_csv(original, ";", {(1, 1): "≥ 2"}).content == original + answer

@@ -12,6 +12,7 @@ from jinja2.sandbox import SandboxedEnvironment
 
 from wizard.documents.offer.brand_error import BrandError
 from wizard.model.inputs.brand import BrandFile
+from wizard.model.values.encoding import decode
 from wizard.model.values.text import Text
 
 _MAX_OUTPUT_LENGTH = 100_000
@@ -29,9 +30,9 @@ def render_template(file: BrandFile, values: Mapping[str, str]) -> str:
     environment = _TemplateSandbox(undefined=StrictUndefined, autoescape=False, keep_trailing_newline=False)
     environment.globals.clear()  # No built-in globals such as ``range`` for a template to loop over.
     try:
-        template = environment.from_string(file.content.decode("utf-8"))
+        template = environment.from_string(decode(file.content, "strict").text)
         rendered = "".join(_limit_output(template.generate(**values)))
-    except UnicodeDecodeError:
+    except UnicodeError:
         raise BrandError(Text("{file}: is not UTF-8 text", file=file.name)) from None
     except BrandError:
         raise

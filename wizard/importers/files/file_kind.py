@@ -36,6 +36,7 @@ def file_kind(path: Path) -> str:
             raise FileFault(path.name, [Text("is empty")])
     if head.startswith(_WORKBOOK_SIGNATURES):
         return "workbook"
-    if REPORT_MARKER.encode() in head.replace(b"\0", b""):
+    text = csvtext.decode_head(head)
+    if REPORT_MARKER in text:
         return "text"
-    return "text" if csvtext.looks_like_json_or_xml(head) and path.suffix.casefold() != ".csv" else "csv"
+    return "text" if csvtext.looks_like_json_or_xml(text) and path.suffix.casefold() != ".csv" else "csv"

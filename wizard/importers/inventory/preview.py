@@ -40,9 +40,9 @@ def preview_csv(name: str, head: bytes) -> RawTable:
         If it is binary.
     """
     # The last line may be truncated, but in an HTML page it may be the only line.
-    records, _ = csvtext.parse_csv(
-        head if csvtext.looks_like_html_table(head) else head[: head.rfind(b"\n") + 1] or head
-    )
+    if not csvtext.looks_like_html_table(csvtext.decode_head(head)):
+        head = head[: head.rfind(b"\n") + 1] or head
+    records, _ = csvtext.parse_csv(head)
     return build_table(name, records)
 
 

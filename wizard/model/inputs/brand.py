@@ -18,6 +18,7 @@ from wizard.model.inputs.offer_terms import (
     VendorContact,
 )
 from wizard.model.values.country import PaperSize
+from wizard.model.values.encoding import decode
 
 BrandTextKind = Literal["letter", "introduction", "software", "terms", "closing"]
 BRAND_TEXT_KINDS: tuple[BrandTextKind, ...] = get_args(BrandTextKind)
@@ -34,6 +35,13 @@ class BrandFile:
 
     name: str
     content: bytes
+
+    def text(self) -> str:
+        """Return the source of a template. It is empty for a binary file, which rendering reports."""
+        try:
+            return decode(self.content).text
+        except UnicodeError:
+            return ""
 
 
 @dataclass(frozen=True)
@@ -117,6 +125,4 @@ class Brand:
 
     def words(self, language: str) -> tuple[str, ...]:
         """Return the source text of all templates for a language."""
-        return tuple(
-            file.content.decode("utf-8", "replace") for (code, _), file in self.texts.items() if code == language
-        )
+        return tuple(file.text() for (code, _), file in self.texts.items() if code == language)

@@ -2,27 +2,24 @@
 
 from __future__ import annotations
 
-import codecs
 import re
 
 from wizard.documents.bill_files import escape_formula
 from wizard.documents.xml_characters import INVALID_XML_CHARACTERS
+from wizard.model.values.encoding import decode
+from wizard.model.values.faults import FileFault
 from wizard.model.values.text import Text
 from wizard.tender.buyer_files.workbook_writer import CellTexts, FilledFile
-
-_ENCODINGS_BY_BOM = {codecs.BOM_UTF16_LE: "utf-16-le", codecs.BOM_UTF16_BE: "utf-16-be", codecs.BOM_UTF8: "utf-8"}
 
 
 def fill_csv(content: bytes, delimiter: str, cells: CellTexts) -> FilledFile:
     """Return the CSV file with the given texts written into its fields."""
-    bom = next((mark for mark in _ENCODINGS_BY_BOM if content.startswith(mark)), b"")
-    content = content.removeprefix(bom)
-    encoding = _ENCODINGS_BY_BOM.get(bom, "utf-8")
     try:
-        text = content.decode(encoding)
-    except UnicodeDecodeError:
-        encoding = "cp1252"
-        text = content.decode(encoding, "replace")
+        # Escaping preserves the bytes that Windows-1252 lacks, such as the Czech “ť”.
+        original = decode(content, "surrogateescape")
+    except UnicodeError:
+        raise FileFault.inside(Text("cannot be read as a CSV table: export it again")) from None
+    text = original.text
     fields = _field_spans(text, delimiter)
     filled = FilledFile(b"")
     # Work from the end, so that the offsets of the remaining fields stay valid.
@@ -37,9 +34,11 @@ def fill_csv(content: bytes, delimiter: str, cells: CellTexts) -> FilledFile:
             offsets = (row_end + n * len(delimiter) for n in range(1, missing + 1))
             spans += [(offset, offset) for offset in offsets]
         start, end = spans[column]
-        text = text[:start] + _quote_field(answer, delimiter) + text[end:]
+        # A character that the buyer's encoding lacks becomes a question mark.
+        field = _quote_field(answer, delimiter).encode(original.encoding, "replace").decode(original.encoding)
+        text = text[:start] + field + text[end:]
         filled.cells.append((row, column))
-    filled.content = bom + text.encode(encoding, "replace")
+    filled.content = original.encode(text, "surrogateescape")
     return filled
 
 

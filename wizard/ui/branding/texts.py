@@ -122,7 +122,7 @@ class TextsCard(Card):
     def refresh(self) -> None:
         """Show the template of the selected slot and language."""
         file = self._brand_editor.brand.texts.get(self._template_key)
-        text = "" if file is None else file.content.decode("utf-8", "replace").replace("\r\n", "\n")
+        text = "" if file is None else file.text().replace("\r\n", "\n")
         if self.editor.toPlainText() != text and (text.strip() or self.editor.toPlainText().strip()):
             self.editor.set_text_silently(text)
         self._update_error_labels()
