@@ -61,7 +61,8 @@ def test_backup_chapter_covers_copy_rule_offsite_link_and_tape(code: str) -> Non
     project = Project.model_validate({**base_project.model_dump(mode="json"), "backup": backup, "mail_gateways": 2})
     offer = make_offer(project, bundled_sizer().size(project, DAY), on=DAY)
     text = " ".join(pdf_text(pdf(offer, language(code), edition="complete")).split())
-    sheet = workbook_cells(workbook(offer, language(code)))[{"en": "Backup", "de": "Datensicherung"}[code]].values()
+    sheets = workbook_cells(workbook(offer, language(code), edition="complete"))
+    sheet = sheets[{"en": "Backup", "de": "Datensicherung"}[code]].values()
     labels = {"en": ("Copies an attacker cannot delete", "Tape sets", "Initial copy over the specified")}
     labels["de"] = (
         "Für Angreifer nicht löschbare Kopien",

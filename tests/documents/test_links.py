@@ -61,7 +61,7 @@ EXEMPT_LABELS = {
     ("exploration", "How much will the workload grow?"): "the difference of two sizings",
     ("exploration", "How busy are the VMs?"): "the difference of two sizings",
     ("exploration", "How many backups are kept?"): "the difference of two sizings",
-    ("exploration", "Which ports do the customer’s switches have?"): "the difference of two sizings",
+    ("exploration", "Which ports do the existing switches have?"): "the difference of two sizings",
     ("cabling", "No."): "numbers the cables",
     ("cabling", "Gbit/s"): "speed of the part",
 }
@@ -147,7 +147,7 @@ def test_links_are_written_to_the_pdf(code: str) -> None:
 @pytest.mark.parametrize("name", ["two-sites", "small-company-ha"])
 def test_workbook_figures_link_to_their_calculations(name: str, code: str) -> None:
     offer = detailed_offer(next(path for path in EXAMPLES if path.stem == name))
-    book = openpyxl.load_workbook(io.BytesIO(workbook(offer, language(code))))
+    book = openpyxl.load_workbook(io.BytesIO(workbook(offer, language(code), edition="complete")))
     locale = language(code)
     target = locale.translate("Calculations")
     for title, minimum in (("Capacity", 12), ("Backup", 18), ("Network", 1), ("Cost over the years", 1)):

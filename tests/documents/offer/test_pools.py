@@ -45,7 +45,7 @@ def test_an_offer_lists_the_pools(offer: Offer) -> None:
 
 @pytest.mark.slow
 def test_a_workbook_calculates_how_full_each_pool_is(offer: Offer) -> None:
-    content = workbook(offer, ENGLISH)
+    content = workbook(offer, ENGLISH, edition="complete")
     cached, formulas = (workbook_cells(content, values=values)["Capacity"] for values in (True, False))
     row, bar_row = (address[1:] for address, value in cached.items() if value == "Hard disks")
     available, needed, used = (cached[f"{column}{row}"] for column in "BCD")

@@ -185,7 +185,7 @@ def test_energy_price_rise_and_service_life_change_the_costs(tmp_path: Path) -> 
         "today": CURRENT_COSTS,
         "today_watts": 2000,
     }
-    edited = EditedWorkbook(workbook(build_offer(initial), ENGLISH), edit, tmp_path)
+    edited = EditedWorkbook(workbook(build_offer(initial), ENGLISH, edition="complete"), edit, tmp_path)
     expected = build_offer(position_edits.change_terms(project, costs=new_costs))
     check_offer(edited, expected)
     energy = next(calculation for calculation in expected.costs.calculations if calculation.key == "costs.energy")  # type: ignore[union-attr]
@@ -221,7 +221,7 @@ def test_growth_and_guests_change_demand_capacity_and_backup(tmp_path: Path) -> 
         sheet, cell = resolve_defined_name(book, "Growth_per_year")
         book[sheet][cell] = 0.25
 
-    edited = EditedWorkbook(workbook(offer, ENGLISH), edit, tmp_path)
+    edited = EditedWorkbook(workbook(offer, ENGLISH, edition="complete"), edit, tmp_path)
     disk = next(calculation for calculation in assessment.calculations if calculation.key == "demand.disk_bytes")
     disk_needed = compile_formula(disk.formula).evaluate({**disk.inputs, "growth": D("0.25")})
     assert edited.named("Needed_bytes") == disk_needed
@@ -251,7 +251,7 @@ def test_larger_drives_change_raw_nominal_usable_and_the_share_used(tmp_path: Pa
         for number, size in enumerate(hosts):
             book[sheet].cell(row, 7 + number).value = size
 
-    edited = EditedWorkbook(workbook(offer, ENGLISH), edit, tmp_path)
+    edited = EditedWorkbook(workbook(offer, ENGLISH, edition="complete"), edit, tmp_path)
     raw = compile_formula(calculations["storage.raw_bytes"].formula).evaluate({"hosts": hosts})
     nominal = calculations["storage.nominal_bytes"]
     assert edited.named("Raw_bytes") == raw
@@ -272,7 +272,7 @@ def test_ports_of_the_network_are_counted_from_its_sheet(tmp_path: Path) -> None
     def edit(book: openpyxl.Workbook) -> None:
         book["Network"]["B4"] = book["Network"]["B4"].value + 2
 
-    edited = EditedWorkbook(workbook(offer, ENGLISH), edit, tmp_path)
+    edited = EditedWorkbook(workbook(offer, ENGLISH, edition="complete"), edit, tmp_path)
     assert edited.named("Ports_per_node") == offer.design.ports_per_node + 2
 
 
@@ -296,7 +296,7 @@ def test_the_vendors_margin_follows_the_bill(tmp_path: Path) -> None:
 @pytest.mark.slow
 def test_no_total_is_a_constant() -> None:
     """Every number on the total and capacity sheets is a formula or an editable input."""
-    book = openpyxl.load_workbook(io.BytesIO(workbook(build_offer(detailed_project()[0]), ENGLISH)))
+    book = openpyxl.load_workbook(io.BytesIO(workbook(build_offer(detailed_project()[0]), ENGLISH, edition="complete")))
     constants = {
         (sheet, cell.coordinate)
         for sheet in ("Summary", "Capacity", "Backup", "Cost over the years")

@@ -230,7 +230,7 @@ def _named_cell_address(book: openpyxl.Workbook, name: str) -> str:
 @pytest.mark.slow
 def test_numbers_follow_the_country() -> None:
     def formats(country: str) -> set[str]:
-        book = openpyxl.load_workbook(io.BytesIO(workbook(sample.offer(), language("de", country))))
+        book = openpyxl.load_workbook(io.BytesIO(workbook(sample.offer(), language("de", country), edition="complete")))
         return {cell.number_format for row in book["Kapazität"].iter_rows() for cell in row}
 
     assert "[$-807]#,##0" in formats("CH")

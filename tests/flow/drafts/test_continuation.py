@@ -39,7 +39,8 @@ def test_a_dearer_processor_stays_up_to_three_percent(excess, reason):
     assert kept.assessment.offer_total_net == deal.total + processors * surcharge
     if reason is not None:
         assert draft.assessment.offer_total_net == kept.assessment.offer_total_net
-        assert f"would now cost only {searched.offer_total_net:,.0f} EUR" in str(draft.question.describe())
+        amounts = f"{draft.question.keeping.total_net:,.0f} EUR. A new design costs {searched.offer_total_net:,.0f} EUR"
+        assert f"which now costs {amounts}" in str(draft.question.describe())
         assert draft.record == record_of(deal), "the question stays open"
         assert draft.answered(keeps_hardware=False).record.total_net == searched.offer_total_net
 

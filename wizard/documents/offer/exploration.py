@@ -32,6 +32,7 @@ def exploration_chapter(source: DocumentSource) -> Iterable[Block]:
         yield Paragraph(render(Text("These figures are for the recommended new hardware, not for the offered design.")))
     if exploration.variants:
         yield Heading(2, render(Text("Alternatives")), "variants")
+        yield Paragraph(render(Text("The drawbacks listed are those that the offered design does not have.")))
         for variant in exploration.variants:
             yield from _variant_blocks(variant, source)
     if exploration.assumptions:

@@ -27,14 +27,15 @@ USE_NEW: Final = Text("Use the new design")
 _SENTENCES: Final[dict[Reason, Text]] = {
     "blocker": Text("The design has changed, because the earlier hardware ({shown}) no longer meets the rules."),
     "prices": Text(
-        "This draft keeps its hardware ({shown}), but you have no prices for some of it. A new design costs {new}."
+        "This draft keeps its hardware ({shown}), which now costs {kept}. You have no prices for some of it. "
+        "A new design costs {new}."
     ),
-    "saving": Text("This draft keeps its hardware ({shown}), but a new design would now cost only {new}."),
+    "saving": Text("This draft keeps its hardware ({shown}), which now costs {kept}. A new design costs {new}."),
 }
 _EVERYDAY_SENTENCES: Final[dict[Reason, Text]] = {
     "blocker": Text("We now suggest other servers, because the earlier ones ({shown}) are no longer sufficient."),
-    "prices": Text("These are your earlier servers ({shown}), but some have no current price. Others cost {new}."),
-    "saving": Text("These are your earlier servers ({shown}), but others would now cost only {new}."),
+    "prices": Text("Your earlier servers ({shown}) now cost {kept}, partly at example prices. Others cost {new}."),
+    "saving": Text("Your earlier servers ({shown}) now cost {kept}. Others cost only {new}."),
 }
 
 
@@ -72,9 +73,9 @@ class HardwareQuestion:
         if not self.shows_earlier:
             return sentence
         new = self.new.assessment
-        return sentence.filled(
-            new=Text("{total:estimate} {currency}", total=new.offer_total_net, currency=new.currency)
-        )
+        amount = Text("{total:estimate} {currency}", currency=new.currency)
+        kept = amount.filled(total=self.keeping.total_net)
+        return sentence.filled(kept=kept, new=amount.filled(total=new.offer_total_net))
 
     def answered(self, *, keeps_hardware: bool) -> ContinuedDraft:
         """Return the draft with the earlier hardware or with the new design.

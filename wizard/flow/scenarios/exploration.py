@@ -80,11 +80,13 @@ def _variant(design: Alternative, offered: Alternative, before: DesignSummary | 
     if sized is not None and figures is not None and before is not None:
         net = with_provenance(figures.total_net - before.total_net, sized.currency, difference_key(design.key))
         difference = Difference.between(before, figures, net)
+    shared = list_drawbacks(offered, None)
+    drawbacks = (text for text in list_drawbacks(design, offered.offer) if text not in shared)
     return Variant(
         kind=design.origin,
         key=design.key,
         title=column_title(design),
-        given_up=tuple(list_drawbacks(design, offered.offer)),
+        given_up=tuple(drawbacks),
         figures=figures,
         difference=difference,
         missing_net=None if sized is None else without_provenance(budget_shortfall(sized)),
