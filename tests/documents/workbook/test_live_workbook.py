@@ -171,7 +171,6 @@ def test_energy_price_rise_and_service_life_change_the_costs(tmp_path: Path) -> 
             ("rise", 3),
             ("life", 3),
             ("today", 2000),
-            ("stay_watts", 2000),
         ):
             sheet, cell = resolve_defined_name(book, f"Costs_{name}")
             book[sheet][cell] = value
