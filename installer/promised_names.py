@@ -13,9 +13,9 @@ from wizard.api import Offer, bundled_sizer, change_project, make_offer
 from wizard.documents.offer.branding import PLACEHOLDERS
 from wizard.documents.offer.document import offer_source
 from wizard.documents.workbook.partner_template import TABLE_COLUMNS, named_values
-from wizard.flow.project.examples import PROJECT_TEMPLATES, project_from_template
 from wizard.flow.quoting import Paper, file_content
 from wizard.model.values.text import ENGLISH
+from wizard.project.examples import PROJECT_TEMPLATES, project_from_template
 
 _DAY = date(2026, 11, 22)
 _ANSWERS = {

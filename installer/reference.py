@@ -21,13 +21,13 @@ from typing import Any
 from installer.promised_names import name_sections
 from wizard.cli import build_parser
 from wizard.documents.offer.source_urls import source_url
-from wizard.flow.guided.glossary import GlossaryTerm, load_glossary
 from wizard.model.inputs.standard import DESIGN_STANDARDS
 from wizard.model.parts.catalogue import Catalogue, Part
 from wizard.model.values.json_schema import DescribedSchema
 from wizard.model.values.text import Language
 from wizard.persistence.languages import language
 from wizard.persistence.projects import schema
+from wizard.ui.text.glossary import GlossaryTerm, load_glossary
 
 ROOT = Path(__file__).resolve().parent.parent
 DOCS = ROOT / "docs"

@@ -7,25 +7,25 @@ import pytest
 from tests.support.days import DAY
 from tests.support.deals import SIZER, Deal, deal_of, deal_with_replicating_branches, vm_groups, with_budget
 from tests.support.documents.reading import pdf_pages
-from tests.support.flow.decision_cells import budget_table
+from tests.support.offers.decision_cells import budget_table
+from wizard.choices.availability.failure_levels import describe_card, price_failure_levels, price_level
+from wizard.choices.budget.budget_answer import answer_budget
+from wizard.choices.sites.site_choices import layout_change
 from wizard.cli import main
-from wizard.flow.export.answer_changes import describe_project_changes
-from wizard.flow.export.copies import CopyChoice, copy_offer
-from wizard.flow.offer.currency import change_currency
-from wizard.flow.offer.customer_view import customer_project
-from wizard.flow.project.concessions import holds_concessions
-from wizard.flow.project.site_layout import with_main_layout
-from wizard.flow.results.outcome import describe_budget_effect, describe_released_trade_offs, offered_concessions
-from wizard.flow.scenarios.budget_answer import answer_budget
-from wizard.flow.scenarios.failure_levels import describe_card, price_failure_levels, price_level
-from wizard.flow.scenarios.site_choices import layout_change
+from wizard.flow.outcome import describe_budget_effect, describe_released_trade_offs, offered_concessions
 from wizard.model.inputs.answers import with_answers
 from wizard.model.inputs.offer_terms import OfferCurrency
 from wizard.model.inputs.revisions import is_unchanged_since_sent
 from wizard.model.labels.pin_table import main_nodes
 from wizard.model.results.concessions import DATA_LOSS
 from wizard.model.values.text import ENGLISH
+from wizard.offer.currency import change_currency
+from wizard.offer.customer_view import customer_project
 from wizard.persistence.projects import project_text
+from wizard.project.concessions import holds_concessions
+from wizard.project.site_layout import with_main_layout
+from wizard.sending.changes.answer_changes import describe_project_changes
+from wizard.sending.copies import CopyChoice, copy_offer
 
 COUNT = "workload.groups.0.count"
 PREMIUM = {"preferences.subscription": "premium"}

@@ -5,19 +5,19 @@ from pathlib import Path
 
 import pytest
 
-from tests.support.importers import books
+from tests.support.inventory import books
 from wizard import cli
 from wizard.cli.summary import describe_quoted_total
 from wizard.engine.requirements.defaults import resolve_answers
-from wizard.flow.export.revisions import freeze_revision
-from wizard.flow.offer.revision_labels import with_next_revision
-from wizard.flow.offer.sent_sizes import describe_sent_sizes
 from wizard.flow.offers import make_offer
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.inputs.answers import with_answers
 from wizard.model.values.text import ENGLISH
 from wizard.model.values.units import GIB
+from wizard.offer.checks.sent_sizes import describe_sent_sizes
+from wizard.offer.revision_labels import with_next_revision
 from wizard.persistence.projects import read_project, write_project
+from wizard.sending.revisions import freeze_revision
 
 SENT_PATH = Path(__file__).parent / "data" / "releases" / "ca9aae99" / "sent-as-used.rackwright"
 SENT = read_project(SENT_PATH)

@@ -7,8 +7,8 @@ import pytest
 
 from tests.support.deals import Deal, with_budget
 from tests.support.property_runs import example_count
-from wizard.flow.guided.steps import new_project
-from wizard.flow.results.outcome import offered_concessions
+from wizard.flow.outcome import offered_concessions
+from wizard.flow.steps import new_project
 from wizard.model.inputs.answers import with_answers
 from wizard.model.inputs.standard import SUBSCRIPTION_LEVELS
 

@@ -8,15 +8,15 @@ import pytest
 
 from tests.support.deals import SIZER, Deal, deal_of
 from tests.support.documents.reading import pdf_text
-from tests.support.flow.sending import offer_of
 from tests.support.handover.extensions import project_of
+from tests.support.offers.sending import offer_of
+from wizard.choices.availability.fields import with_encryption
 from wizard.documents.proofs.collect import collect_proofs
 from wizard.engine.revisions.fingerprint import fingerprint
-from wizard.flow.availability.fields import with_encryption
 from wizard.flow.export_options import Order
-from wizard.flow.installation.plan import build_handover_plan
 from wizard.flow.quoting import order_contents
 from wizard.handover.documents.folder import handover_text_files
+from wizard.handover.installation.plan import build_handover_plan
 from wizard.model.inputs.answers import is_answered, with_answer, with_answers
 from wizard.model.inputs.backup_encryption import encrypts_backups
 from wizard.model.inputs.project import Backup, Project

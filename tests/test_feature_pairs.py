@@ -14,27 +14,27 @@ from tests.support.engine.promises import check_promises
 from tests.support.features import MAIN, SIZER, combinations_of, pair_cover, project_with, seeded_triples
 from tests.support.handover.migration import plan_for, with_groups
 from tests.support.property_runs import example_count
+from wizard.choices.configurator.editor import HardwareEditor
+from wizard.choices.configurator.keeping import keeping_design
+from wizard.choices.configurator.pin_scope import PinScope
+from wizard.choices.configurator.rows import design_values
 from wizard.documents.drawings.system.contents import read_clusters
 from wizard.documents.drawings.system.picture import View
 from wizard.documents.offer.document import offer_document
-from wizard.flow.configurator.editor import HardwareEditor
-from wizard.flow.configurator.keeping import keeping_design
-from wizard.flow.configurator.pin_scope import PinScope
-from wizard.flow.configurator.rows import design_values
-from wizard.flow.export.revisions import freeze_revision
-from wizard.flow.installation.plan import build_handover_plan
-from wizard.flow.installation.schedule import estimate_schedule
+from wizard.flow.drill import build_drill, offer_with_drill_results
 from wizard.flow.offers import make_offer
-from wizard.flow.project.answers import with_answer
-from wizard.flow.results.drill import build_drill, offer_with_drill_results
-from wizard.flow.results.outcome import estimate_price
-from wizard.flow.self_assessment.result import assess_choices
+from wizard.flow.outcome import estimate_price
 from wizard.handover.documents.folder import handover_text_files
+from wizard.handover.installation.plan import build_handover_plan
 from wizard.model.inputs.project import Project, Site
 from wizard.model.results.location import MAIN_SITE
 from wizard.model.sales.bill_sections import bill_sections
 from wizard.model.values.faults import InputFault
 from wizard.model.values.text import ENGLISH
+from wizard.project.answers import with_answer
+from wizard.self_assessment.result import assess_choices
+from wizard.sending.migration_schedule import estimate_schedule
+from wizard.sending.revisions import freeze_revision
 
 pytestmark = pytest.mark.slow
 PROJECTS = list(dict.fromkeys(pair_cover() + seeded_triples(example_count(10))))

@@ -7,14 +7,14 @@ import pytest
 
 from tests.support.deals import Deal, deal_of, machines, own_price_sizer
 from tests.support.features import SIZER
-from tests.support.flow.sent_examples import RELEASES
-from wizard.flow.offer.grid import grid_rows
-from wizard.flow.offer.position_edits import change_position
-from wizard.flow.project.site_layout import with_site_layout
-from wizard.flow.results.options import select_unnamed
+from tests.support.offers.sent_examples import RELEASES
+from wizard.choices.results.options import select_unnamed
 from wizard.model.values.faults import InputFault
 from wizard.model.values.text import ENGLISH
+from wizard.offer.editing.grid import grid_rows
+from wizard.offer.items.position_edits import change_position
 from wizard.persistence.projects import read_project, write_project
+from wizard.project.site_layout import with_site_layout
 
 EARLIER = RELEASES / "96e591b6"
 KEEPING_ACTIONS = {

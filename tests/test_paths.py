@@ -10,8 +10,6 @@ from tests.support.deals import deal_of
 from tests.support.paths import ROOT
 from tests.support.shares import bound_by_permissions, hanging, refusing
 from wizard import cli
-from wizard.flow.export.branding import BrandingService
-from wizard.flow.prices.service import CatalogueService
 from wizard.flow.sizing import own_sizer
 from wizard.model.inputs.brand import Brand
 from wizard.model.values.faults import FileFault
@@ -19,6 +17,8 @@ from wizard.paths import check_path
 from wizard.persistence.brands import replace_brand
 from wizard.persistence.catalogues import bundled_catalogue
 from wizard.persistence.projects import write_project
+from wizard.prices.catalogue.service import CatalogueService
+from wizard.sending.branding import BrandingService
 
 OWN_FILES_ONLY = {"assets.py", "persistence/languages.py", "ui/help/guide.py"}
 DIRECTORY_ENTRIES = {"persistence/project_folders.py"}

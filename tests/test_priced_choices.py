@@ -10,14 +10,14 @@ from tests.support.choices import priced_choices, switch_choices
 from tests.support.days import DAY
 from tests.support.deals import Deal, deal_of, own_price_sizer, with_budget
 from tests.support.estates import example_estate, inventory_of
-from tests.support.importers.imported_projects import draft_project
+from tests.support.inventory.imported_projects import draft_project
 from tests.support.paths import ROOT
+from wizard.choices.alternatives.topology_prices import topology_prices
+from wizard.choices.availability.failure_levels import describe_card, price_failure_levels
+from wizard.choices.configurator.tabs import design_tabs
 from wizard.engine.evaluation.backup_requests import items_in
-from wizard.flow.configurator.tabs import design_tabs
 from wizard.flow.offers import make_offer
-from wizard.flow.results.outcome import main_site_design
-from wizard.flow.scenarios.failure_levels import describe_card, price_failure_levels
-from wizard.flow.scenarios.topology_prices import topology_prices
+from wizard.flow.outcome import main_site_design
 from wizard.model.inputs.project import Project
 from wizard.model.parts.catalogue import ConfiguredPlatform
 from wizard.persistence.projects import project_text, read_project

@@ -10,25 +10,25 @@ import pytest
 from tests.support.days import DAY
 from tests.support.estates import inventory_of, vm
 from tests.support.features import SIZER, project_with
-from tests.support.importers.imported_projects import draft_project
+from tests.support.inventory.imported_projects import draft_project
 from tests.support.reworded import stored_states
 from tests.support.tender.links import link_to
+from wizard.choices.fixes.remedies import find_remedies
 from wizard.documents.proofs.collect import collect_proofs
-from wizard.flow.export.revisions import freeze_revision
-from wizard.flow.offer.accepted_warnings import accept_warning
-from wizard.flow.offer.remedy_options import with_remedy_option
 from wizard.flow.offers import make_offer
-from wizard.flow.project.applications import with_default_applications
-from wizard.flow.project.from_totals import WorkloadTotals, with_totals
-from wizard.flow.project.presets import load_presets
-from wizard.flow.scenarios.remedies import find_remedies
 from wizard.model.inputs.tender import Requirement
 from wizard.model.values.text import ENGLISH
+from wizard.offer.checks.accepted_warnings import accept_warning
+from wizard.offer.items.remedy_options import with_remedy_option
 from wizard.persistence.languages import LANGUAGES, language
 from wizard.persistence.projects import write_project
-from wizard.tender.answers import change_bidder_answer
-from wizard.tender.confirmation import design_digest, record_hardware
-from wizard.tender.figure_links import figure_name
+from wizard.project.applications import with_default_applications
+from wizard.project.from_totals import WorkloadTotals, with_totals
+from wizard.project.presets import load_presets
+from wizard.sending.revisions import freeze_revision
+from wizard.tender.answering.answers import change_bidder_answer
+from wizard.tender.answering.confirmation import design_digest, record_hardware
+from wizard.tender.answering.figure_links import figure_name
 
 DATA = Path(__file__).parent / "data"
 DEALS = (

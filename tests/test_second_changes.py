@@ -7,21 +7,21 @@ import pytest
 from tests.support.commands import run_command
 from tests.support.days import DAY
 from tests.support.deals import SIZER, Deal, deal_of
+from wizard.choices.availability.backup_choices import OFFLINE_ROW, OFFSITE_ROW, price_tick
+from wizard.choices.availability.failure_levels import price_failure_levels
+from wizard.choices.budget.budget_ways import ways_to_budget
+from wizard.choices.configurator.hardware_edits import change_quantity
+from wizard.choices.configurator.part_summary import describe_hardware_changes
+from wizard.choices.design.conflicts import describe_conflict, find_conflicts
+from wizard.choices.results.options import keep_option, select_option
 from wizard.engine.evaluation.backup_requests import UNWANTED_KEY, items_in
-from wizard.flow.configurator.hardware_edits import change_quantity
-from wizard.flow.configurator.part_summary import describe_hardware_changes
-from wizard.flow.offer.position_edits import change_position
-from wizard.flow.project.answers import remove_sites
-from wizard.flow.project.stored_hardware import release_parts
-from wizard.flow.results.options import keep_option, select_option
-from wizard.flow.scenarios.backup_choices import OFFLINE_ROW, OFFSITE_ROW, price_tick
-from wizard.flow.scenarios.budget_ways import ways_to_budget
-from wizard.flow.scenarios.conflicts import describe_conflict, find_conflicts
-from wizard.flow.scenarios.failure_levels import price_failure_levels
 from wizard.model.inputs.answers import with_answers
 from wizard.model.inputs.design_parts import BACKUP_PART
 from wizard.model.values.text import ENGLISH
+from wizard.offer.items.position_edits import change_position
 from wizard.persistence.projects import read_project, write_project
+from wizard.project.answers import remove_sites
+from wizard.project.stored_hardware import release_parts
 
 slow = pytest.mark.slow
 

@@ -10,22 +10,22 @@ from tests.support.deals import Deal, deal_of, own_price_sizer
 from tests.support.features import MAIN, SIZER, project_with
 from tests.support.prices.partner_files import WHOLE_QUOTE
 from tests.support.property_runs import example_count
+from wizard.choices.configurator.hardware_edits import is_hardware_line
 from wizard.engine.evaluation.backup_requests import UNWANTED_KEY, items_in
-from wizard.flow.configurator.hardware_edits import is_hardware_line
-from wizard.flow.offer.confirmation import confirm_prices, price_question
-from wizard.flow.offer.grid import enter_in_row, grid_rows, server_builds
-from wizard.flow.offer.position_edits import change_position
-from wizard.flow.offer.server_prices import confirm_server_prices
-from wizard.flow.offer.target_price import with_target_price
 from wizard.flow.offers import make_offer
-from wizard.flow.project.answers import rename_site
-from wizard.flow.project.stored_hardware import release_parts
 from wizard.model.inputs.design_parts import BACKUP_PART, DesignPart, cluster_parts
 from wizard.model.inputs.project import Backup, Site
 from wizard.model.inputs.workload import GuestGroup
 from wizard.model.parts.configuration import storage_family
 from wizard.model.values.faults import InputFault
+from wizard.offer.editing.confirmation import confirm_prices, price_question
+from wizard.offer.editing.grid import enter_in_row, grid_rows, server_builds
+from wizard.offer.editing.server_prices import confirm_server_prices
+from wizard.offer.editing.target_price import with_target_price
+from wizard.offer.items.position_edits import change_position
 from wizard.persistence.projects import read_project, write_project
+from wizard.project.answers import rename_site
+from wizard.project.stored_hardware import release_parts
 
 pytestmark = pytest.mark.slow
 

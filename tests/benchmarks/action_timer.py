@@ -12,7 +12,7 @@ from PySide6.QtWidgets import QApplication
 from tests.benchmarks.gui import StallMonitor, wait_for_sizing
 from tests.benchmarks.scale import scaled
 from tests.support.ui.person import has_pending_steps
-from wizard.flow.guided.steps import StepId
+from wizard.flow.steps import StepId
 from wizard.ui.pages.page import Page
 from wizard.ui.runtime.responsiveness import mark_gui_busy
 from wizard.ui.shell.window import MainWindow

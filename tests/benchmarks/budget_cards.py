@@ -9,8 +9,8 @@ from pathlib import Path
 from time import process_time
 
 from tests.support.deals import Deal, deal_of
-from wizard.flow.scenarios.budget_answer import answer_budget
-from wizard.flow.scenarios.budget_range import find_range
+from wizard.choices.alternatives.budget_range import find_range
+from wizard.choices.budget.budget_answer import answer_budget
 from wizard.persistence.projects import read_project
 
 

@@ -15,7 +15,7 @@ from PySide6.QtWidgets import QApplication
 
 from tests.support.ui.person import wait_for_pending_steps
 from wizard.app import build_services
-from wizard.flow.guided.steps import StepId
+from wizard.flow.steps import StepId
 from wizard.model.inputs.answers import with_answers
 from wizard.model.values.text import ENGLISH, Text
 from wizard.persistence.projects import read_project

@@ -16,14 +16,14 @@ from PySide6.QtTest import QTest
 from tests.benchmarks.action_timer import ActionTimer
 from tests.benchmarks.scale import scaled
 from tests.benchmarks.typist import inventory_project
-from tests.support.importers import books
+from tests.support.inventory import books
 from tests.support.ui.person import has_pending_steps
 from tests.support.ui.waiting import wait_while
-from wizard.flow.guided.steps import WIZARD_STEPS, StepId
-from wizard.flow.project.examples import PROJECT_TEMPLATES, sample_files
+from wizard.flow.steps import WIZARD_STEPS, StepId
 from wizard.model.inputs.project import Project
 from wizard.model.parts.topology import Topology
 from wizard.persistence.projects import write_project
+from wizard.project.examples import PROJECT_TEMPLATES, sample_files
 from wizard.ui.pages.design import RecommendationPage
 from wizard.ui.pages.offer import OFFER_TABS, OfferPage
 from wizard.ui.prices.tool import PricesTool

@@ -14,9 +14,9 @@ from tests.support.days import DAY
 from tests.support.features import project_data
 from tests.support.prices.labelled_rows import LABELLED
 from tests.support.prices.makers import many_rows, sizer_for
-from wizard.flow.offer.position_edits import change_terms
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.inputs.project import Project
+from wizard.offer.items.position_edits import change_terms
 
 ROWS = int(os.environ.get("RACKWRIGHT_ROWS", scaled("500000", "200")))
 _OTHERS = ("Toner {n} schwarz 9.000 Seiten", "Monitor 27 Zoll WQHD Modell {n}", "Notebook 14 {n} 16GB DDR5 512GB SSD")

@@ -9,7 +9,7 @@ from tests.support.ui.person import wait_for_pending_steps
 from tests.support.ui.screenshots import dispose_window
 from tests.support.ui.waiting import wait_while
 from wizard.app import build_services
-from wizard.tender.importer.read import file_sheets
+from wizard.tender.reading.read import file_sheets
 from wizard.tender.schedule.choices import assign_block
 from wizard.tender.schedule.pricing import price_schedule
 from wizard.tender.schedule.reader import read_schedule

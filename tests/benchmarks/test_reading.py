@@ -16,9 +16,9 @@ from python_calamine import CalamineWorkbook
 from tests.benchmarks.runs import RUNS, print_runs
 from tests.benchmarks.scale import scaled
 from tests.benchmarks.vm_lists import HEADINGS, guest_row
-from tests.support.importers import books
+from tests.support.inventory import books
 from wizard.assets import AssetKind, asset_folder
-from wizard.importers import read_inventory as read
+from wizard.inventory import read_inventory as read
 from wizard.persistence.catalogues import BUNDLED_CATALOGUE_FILE, read_catalogue
 from wizard.persistence.faults import FileFault
 from wizard.persistence.projects import read_project

@@ -8,10 +8,10 @@ from tests.benchmarks.commands import measure_command, needs_peak_memory, run_co
 from tests.benchmarks.scale import scaled
 from tests.support.engine.sites import shops, unequal_sites
 from tests.support.estates import vm
-from tests.support.importers.imported_projects import project_with_standby
-from tests.support.importers.inventories import build_inventory
+from tests.support.inventory.imported_projects import project_with_standby
+from tests.support.inventory.inventories import build_inventory
 from tests.support.ui.waiting import wait_while
-from wizard.flow.inventory.vm_choice import standby_coverage
+from wizard.inventory.vm_choice import standby_coverage
 from wizard.persistence.projects import project_text
 from wizard.ui.inventory.vm_choice_dialog import VmChoiceDialog
 

@@ -10,15 +10,15 @@ from tests.benchmarks.commands import measure_command, needs_peak_memory
 from tests.benchmarks.scale import scaled
 from tests.benchmarks.vm_lists import HEADINGS, guest_row
 from tests.support.estates import OLD_CPU, WINDOWS
-from tests.support.importers import books
-from tests.support.importers.imported_projects import draft_project
+from tests.support.inventory import books
+from tests.support.inventory.imported_projects import draft_project
 from tests.support.ui import fakes
 from tests.support.ui.person import has_pending_steps
 from tests.support.ui.screenshots import dispose_window
 from tests.support.ui.waiting import wait_while
 from wizard import app
-from wizard.flow.guided.steps import StepId
-from wizard.flow.inventory.importing import read_inventory
+from wizard.flow.steps import StepId
+from wizard.inventory.importing import read_inventory
 from wizard.ui.shell.window import MainWindow
 from wizard.ui.theme import Theme, ThemeMode
 

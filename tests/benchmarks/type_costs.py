@@ -10,9 +10,9 @@ from tests.benchmarks.typist import inventory_project
 from tests.support.ui.person import wait_for_pending_steps
 from tests.support.ui.waiting import wait_while
 from wizard.app import build_services
-from wizard.flow.guided.steps import StepId
-from wizard.flow.offer.grid import GridRow
+from wizard.flow.steps import StepId
 from wizard.model.inputs.answers import with_answers
+from wizard.offer.editing.grid import GridRow
 from wizard.ui.shell.window import MainWindow
 from wizard.ui.theme import Theme, ThemeMode
 

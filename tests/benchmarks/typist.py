@@ -19,7 +19,7 @@ from PySide6.QtWidgets import QApplication, QLineEdit, QWidget
 from tests.benchmarks.gui import StallMonitor, wait_for_sizing
 from tests.support.ui.person import wait_for_pending_steps
 from wizard.app import build_services
-from wizard.flow.guided.steps import WIZARD_STEPS, StepId
+from wizard.flow.steps import WIZARD_STEPS, StepId
 from wizard.model.inputs.answers import with_answers
 from wizard.model.inputs.project import Project
 from wizard.model.values.text import ENGLISH, Text

@@ -11,8 +11,8 @@ from time import process_time
 from tests.support.days import DAY
 from tests.support.deals import own_price_sizer
 from tests.support.engine.large_catalogues import enlarge_catalogue
-from wizard.flow.scenarios.budget_answer import answer_budget
-from wizard.flow.scenarios.design_prices import further_prices
+from wizard.choices.budget.budget_answer import answer_budget
+from wizard.choices.design.design_prices import further_prices
 from wizard.flow.sizing import Sizer, bundled_sizer
 from wizard.model.inputs.answers import with_answers
 from wizard.model.results.change_pricing import ChangePricer

@@ -7,8 +7,8 @@ import pytest
 from tests.support.commands import run_command
 from tests.support.days import DAY
 from tests.support.features import SIZER
-from wizard.flow.capacity_calculator import StorageHardware, calculate_capacity
-from wizard.flow.guided.steps import new_project
+from wizard.choices.configurator.capacity_calculator import StorageHardware, calculate_capacity
+from wizard.flow.steps import new_project
 from wizard.model.results.layout import ErasurePool, ReplicatedPool
 from wizard.model.values.units import GB
 

@@ -11,9 +11,9 @@ from tests.support.days import DAY
 from tests.support.features import project_with
 from tests.support.prices.makers import mixed_rows, write_list
 from wizard import cli
-from wizard.flow.offer.position_edits import add_position, change_terms
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.values.exchange import MissingRateFault
+from wizard.offer.items.position_edits import add_position, change_terms
 from wizard.persistence.catalogues import read_catalogue
 from wizard.persistence.projects import read_project, write_project
 from wizard.persistence.settings import FOLDER_VARIABLE

@@ -13,10 +13,10 @@ from wizard.cli.report import assessment_lines
 from wizard.documents.blocks import KeyFigures, NoteBlock
 from wizard.documents.offer.document import offer_document
 from wizard.flow.offers import make_offer
-from wizard.flow.self_assessment.result import summarise_offer
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.inputs.answers import with_answers
 from wizard.model.values.text import ENGLISH
+from wizard.self_assessment.result import summarise_offer
 
 pytestmark = pytest.mark.slow
 

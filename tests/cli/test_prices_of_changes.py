@@ -8,20 +8,20 @@ import pytest
 
 from tests.support.days import DAY
 from tests.support.deals import Deal, vm_groups
+from wizard.choices.alternatives.alternative_rows import column_title
+from wizard.choices.alternatives.designs import find_alternatives
+from wizard.choices.alternatives.topology_prices import topology_prices
+from wizard.choices.budget.budget_ways import describe_way, find_ways_out
+from wizard.choices.design.assumption_choices import assumptions_to_price, labelled_answers
 from wizard.cli import main
 from wizard.cli.flag_hints import saving_flags
 from wizard.engine.pipeline.saving_hints import saving_hints
-from wizard.flow.project.planning_rules import project_rules
-from wizard.flow.scenarios.alternative_rows import column_title
-from wizard.flow.scenarios.alternatives import find_alternatives
-from wizard.flow.scenarios.assumption_choices import assumptions_to_price, labelled_answers
-from wizard.flow.scenarios.budget_ways import describe_way, find_ways_out
-from wizard.flow.scenarios.topology_prices import topology_prices
 from wizard.model.inputs.answers import with_answers
 from wizard.model.inputs.project import Project
 from wizard.model.results.change_pricing import ChangePricer, PricedChange
 from wizard.model.values.text import ENGLISH, Text
 from wizard.persistence.projects import project_text
+from wizard.project.planning_rules import project_rules
 
 
 def unsaved_deal(seed: int) -> Deal:

@@ -10,12 +10,12 @@ import pytest
 from tests.support.deals import deal_of
 from tests.support.documents import sample
 from tests.support.engine.sample_exploration import EXPLORATION
-from tests.support.importers.exports import GUEST, build_export, merge_exports
+from tests.support.inventory.exports import GUEST, build_export, merge_exports
+from wizard.choices.results.exploring import exploration_lines
 from wizard.cli.priced_choices import PricedChoices
 from wizard.cli.report import assessment_lines, inventory_lines
 from wizard.cli.sizing_lines import sizing_lines
-from wizard.flow.inventory.importing import store_inventory
-from wizard.flow.results.exploring import exploration_lines
+from wizard.inventory.importing import store_inventory
 from wizard.model.results.change_pricing import PricedChange
 from wizard.model.results.location import MAIN_SITE, OFF_SITE
 from wizard.model.values.text import ENGLISH, Text

@@ -13,26 +13,26 @@ from typing import get_args
 
 import pytest
 
-from tests.support.flow.sent_results import with_other_prices
+from tests.support.offers.sent_results import with_other_prices
 from tests.support.prices.costs import COST_ONLY, sizer_with_costs
 from wizard import cli
-from wizard.flow.export.branding import BrandingService
-from wizard.flow.offer.currency import change_currency
-from wizard.flow.offer.position_edits import add_position
-from wizard.flow.offer.revision_labels import is_unchanged_since_sent
-from wizard.flow.project.answers import validated_copy
-from wizard.flow.project.opening import open_project
+from wizard.flow.opening import open_project
 from wizard.model.inputs.answers import with_answers
 from wizard.model.inputs.brand import Brand
 from wizard.model.inputs.offer_terms import OfferCurrency
 from wizard.model.inputs.project import Project
 from wizard.model.parts.article import Accessory
 from wizard.model.parts.catalogue import Catalogue
+from wizard.offer.currency import change_currency
+from wizard.offer.items.position_edits import add_position
+from wizard.offer.revision_labels import is_unchanged_since_sent
 from wizard.persistence import sent_files
 from wizard.persistence.catalogues import write_catalogue
 from wizard.persistence.faults import SaveFault
 from wizard.persistence.projects import read_project, write_project
 from wizard.persistence.settings import FOLDER_VARIABLE
+from wizard.project.answers import validated_copy
+from wizard.sending.branding import BrandingService
 
 SHOP = Path("tests/data/deals/branch-shop.json")
 

@@ -14,8 +14,8 @@ from hypothesis import given
 from tests.support.documents.bill_schema import SCHEMA_FOLDER, bill_validator, load_published_schema
 from tests.support.documents.bills import offer_from_bill, offer_terms, sized_lines
 from tests.support.documents.totals import FEW_EXAMPLES, offer_with_all_kinds
-from wizard.documents.bill_files import bill_csv, bill_json
-from wizard.flow.schemas import publish_schema, schema_file_name, schema_text
+from wizard.cli.schemas import publish_schema, schema_file_name, schema_text
+from wizard.documents.data_files.bill_files import bill_csv, bill_json
 from wizard.model.inputs.offer_terms import OfferTerms
 from wizard.model.results.bill import BillLine
 from wizard.model.values.text import ENGLISH

@@ -9,20 +9,20 @@ from tests.support.days import DAY
 from tests.support.deals import Deal, deal_of
 from tests.support.documents.ordinary_deals import customer_offer, ordinary_deal
 from tests.support.documents.passages import customer_files
-from tests.support.flow.tiny_deals import changed, offer_of, sent, tiny_project, with_services
+from tests.support.offers.tiny_deals import changed, offer_of, sent, tiny_project, with_services
 from tests.support.property_runs import example_count
 from wizard.cli import main
+from wizard.documents.offer.commercial.scope import excluded_items
 from wizard.documents.offer.document import offer_source
-from wizard.documents.offer.introduction_basis import introduction_basis
-from wizard.documents.offer.proposal import standard_introduction
-from wizard.documents.offer.scope import excluded_items
-from wizard.flow.offer.position_edits import add_position, add_service, change_terms, mark_services
-from wizard.flow.offer.service_scope import sold_services
+from wizard.documents.offer.summary.introduction_basis import introduction_basis
+from wizard.documents.offer.summary.proposal import standard_introduction
 from wizard.model.inputs.answers import with_answer
 from wizard.model.sales.offer_facts import offer_facts
 from wizard.model.values.text import ENGLISH
+from wizard.offer.items.position_edits import add_position, add_service, change_terms, mark_services
+from wizard.offer.scope.service_scope import sold_services
 from wizard.persistence.projects import read_project, write_project
-from wizard.tender.items import bid_facts, is_absent
+from wizard.tender.answering.items import bid_facts, is_absent
 
 RELEASE = Path(__file__).parents[1] / "data" / "releases" / "d8acc59a"
 NAMES = (

@@ -16,10 +16,11 @@ from tests.support.documents.passages import customer_files
 from tests.support.documents.reading_round import write_deal
 from tests.support.features import HOST
 from tests.support.property_runs import example_count
-from wizard.documents.offer import failure_table, key_facts, prerequisites, scope, second_page, sizing
+from wizard.documents.offer.commercial import scope
+from wizard.documents.offer.pages import second_page, sizing
+from wizard.documents.offer.summary import key_facts
+from wizard.documents.offer.technical import failure_table, prerequisites
 from wizard.documents.workbook import sheets, text_sheets
-from wizard.flow.export import revision_changes
-from wizard.flow.offer import conditions, licence_conditions
 from wizard.model.inputs.offer_terms import OfferCurrency
 from wizard.model.inputs.standard import Deviation
 from wizard.model.results import licence_notes
@@ -27,7 +28,9 @@ from wizard.model.results.design import Design
 from wizard.model.sales.offer import Offer
 from wizard.model.sales.survey_answers import cores_to_license
 from wizard.model.values.text import ENGLISH, Text
+from wizard.offer.scope import conditions, licence_conditions
 from wizard.persistence.languages import language
+from wizard.sending.changes import revision_changes
 
 pytestmark = pytest.mark.slow
 

@@ -36,22 +36,22 @@ from tests.support.documents.totals import (
     offer_with_all_kinds,
 )
 from wizard.documents import fonts
-from wizard.documents.bill_files import bill_csv, bill_json
 from wizard.documents.blocks import Document, Row
-from wizard.documents.formatting import Formatter
-from wizard.documents.line_layouts import bundled_layouts, lines_csv
-from wizard.documents.offer.bill_overview import overview_table
-from wizard.documents.offer.price import parts_chapter, price_box
+from wizard.documents.data_files.bill_files import bill_csv, bill_json
+from wizard.documents.data_files.line_layouts import bundled_layouts, lines_csv
+from wizard.documents.offer.commercial.bill_overview import overview_table
+from wizard.documents.offer.commercial.price import parts_chapter, price_box
 from wizard.documents.offer.source import DocumentSource
 from wizard.documents.package_price import apply_package_price
 from wizard.documents.pdf.document import render_pdf
+from wizard.documents.wording.formatting import Formatter
 from wizard.documents.workbook.document import workbook
-from wizard.flow.offer import position_edits
 from wizard.flow.offers import make_offer
 from wizard.model.inputs.offer_terms import OfferTerms
 from wizard.model.results.bill import BillLine
 from wizard.model.sales.offer import Offer
 from wizard.model.values.text import ENGLISH
+from wizard.offer.items import position_edits
 from wizard.persistence.languages import language
 
 

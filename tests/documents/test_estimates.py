@@ -4,8 +4,8 @@ from decimal import Decimal
 
 import pytest
 
-from wizard.documents.formatting import Formatter
-from wizard.documents.offer.option_comparison import format_value
+from wizard.documents.offer.comparisons.option_comparison import format_value
+from wizard.documents.wording.formatting import Formatter
 from wizard.model.sales.option_comparison import ComparisonCell, ComparisonRow
 from wizard.model.values.text import ENGLISH, Text
 

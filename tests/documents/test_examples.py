@@ -12,7 +12,7 @@ from tests.support.examples import EXAMPLES, assess_example
 from wizard.documents import fonts
 from wizard.documents.drawings.cables import cable_scene
 from wizard.documents.drawings.rack import build_rack_elevations, rack_scene
-from wizard.documents.formatting import Formatter
+from wizard.documents.wording.formatting import Formatter
 from wizard.flow.offers import make_offer
 from wizard.flow.quoting import project_attachment
 from wizard.flow.sizing import bundled_sizer

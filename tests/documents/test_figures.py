@@ -8,8 +8,8 @@ import pytest
 
 from tests.support.days import DAY
 from tests.support.examples import EXAMPLES, assess_example
-from wizard.documents.formatting import Formatter
 from wizard.documents.offer.source import DocumentSource
+from wizard.documents.wording.formatting import Formatter
 from wizard.flow.offers import make_offer
 from wizard.model.values.calculation import Calculation, TracedNumber
 from wizard.model.values.text import ENGLISH, Text

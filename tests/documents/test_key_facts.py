@@ -7,19 +7,19 @@ import pytest
 from tests.support.days import DAY
 from tests.support.deals import deal_of
 from tests.support.documents.example_documents import document_texts
+from wizard.choices.design.subscription_choices import price_subscription
 from wizard.documents.offer.document import offer_document
-from wizard.documents.offer.key_facts import key_facts
-from wizard.flow.export.copies import copy_for_new_customer
-from wizard.flow.export.revision_changes import with_changes_since_revision
-from wizard.flow.offer.seller_texts import introduction_for, reason_for
-from wizard.flow.offer.service_scope import sold_services
+from wizard.documents.offer.summary.key_facts import key_facts
 from wizard.flow.offers import make_offer
-from wizard.flow.project.site_layout import with_site_layout
-from wizard.flow.scenarios.subscription_choices import price_subscription
 from wizard.model.inputs.answers import with_answer
 from wizard.model.labels.site_phrases import at_site
 from wizard.model.values.text import ENGLISH
+from wizard.offer.scope.service_scope import sold_services
+from wizard.offer.seller_texts import introduction_for, reason_for
 from wizard.persistence.languages import language
+from wizard.project.site_layout import with_site_layout
+from wizard.sending.changes.revision_changes import with_changes_since_revision
+from wizard.sending.copies import copy_for_new_customer
 
 OWN_WORDS = "As discussed, we move your 8 VMs <b>before</b> the renewal."
 

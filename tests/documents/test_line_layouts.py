@@ -8,11 +8,11 @@ import pytest
 
 from tests.support.documents import sample
 from tests.support.documents.totals import offer_with_all_kinds
-from wizard.documents.line_layouts import LAYOUT_FIELDS, bundled_layouts, lines_csv
-from wizard.flow.offer.position_edits import add_position
+from wizard.documents.data_files.line_layouts import LAYOUT_FIELDS, bundled_layouts, lines_csv
 from wizard.flow.offers import make_offer
 from wizard.model.values.faults import FileFault
 from wizard.model.values.text import ENGLISH
+from wizard.offer.items.position_edits import add_position
 
 
 def exported_rows(layout_name):

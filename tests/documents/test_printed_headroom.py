@@ -9,9 +9,9 @@ from tests.support.deals import SIZER, Deal, deal_of, deal_with_standby_server
 from tests.support.documents.ordinary_deals import ordinary_deal
 from tests.support.property_runs import example_count
 from wizard.engine.search import first_limit
-from wizard.flow.project.stored_hardware import offered_hardware
-from wizard.flow.results.spare_growth import with_spare_growth
+from wizard.flow.spare_growth import with_spare_growth
 from wizard.model.inputs.answers import with_answers
+from wizard.project.stored_hardware import offered_hardware
 
 pytestmark = pytest.mark.slow
 RENTED_SPACE = "backup.offsite_copies"

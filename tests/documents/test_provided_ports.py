@@ -8,7 +8,7 @@ from tests.support.deals import deal_of
 from tests.support.documents.condition_laws import table_of
 from wizard.documents.blocks import Paragraph, Table
 from wizard.documents.offer.document import offer_source
-from wizard.documents.offer.prerequisites import prerequisite_blocks
+from wizard.documents.offer.technical.prerequisites import prerequisite_blocks
 from wizard.model.results.cabling import CableRun, PortEnd
 from wizard.model.results.findings import SPEED_GROUPS_KEY
 from wizard.model.results.free_ports import count_free_ports

@@ -9,7 +9,7 @@ from tests.support.deals import Deal
 from tests.support.engine.projects import group, make_project
 from wizard.engine.pipeline.disk_cluster import DISK_CLUSTER_KEY
 from wizard.engine.pipeline.saving_hints import saving_hints
-from wizard.flow.results.outcome import main_savings
+from wizard.flow.outcome import main_savings
 
 SERVERS = group(count=300, memory="12 GiB", disk="140 GiB")
 

@@ -3,7 +3,7 @@
 import pytest
 
 from tests.support.deals import deal_of
-from wizard.flow.results.drill import with_drill_results
+from wizard.flow.drill import with_drill_results
 from wizard.model.values.faults import InputFault
 
 

@@ -10,24 +10,24 @@ from tests.support.features import SIZER
 from tests.support.handover.migration import plan_for
 from tests.support.prices.configured_servers import with_quoted_nodes
 from tests.support.prices.server_quotes import CONTENTS, quote
+from wizard.choices.configurator.editor import HardwareEditor
+from wizard.choices.configurator.pin_scope import WHOLE_PROJECT
 from wizard.documents.offer.document import offer_document
 from wizard.documents.proofs.collect import collect_proofs
 from wizard.engine.hardware_changes.fixes import find_fixes
 from wizard.engine.pipeline.inputs import evaluation_context
-from wizard.flow.configurator.editor import HardwareEditor
-from wizard.flow.configurator.pin_scope import WHOLE_PROJECT
-from wizard.flow.export.revisions import freeze_revision
+from wizard.flow.drill import build_drill
 from wizard.flow.offers import make_offer
-from wizard.flow.prices.configured_server import ConfiguredServer, draft_chassis, draft_content
-from wizard.flow.prices.described_parts import draft_part
-from wizard.flow.prices.part_drafts import draft_of
-from wizard.flow.project.desktops import DESKTOP_LABELS, desktop_group
-from wizard.flow.results.drill import build_drill
 from wizard.handover.documents.folder import handover_text_files
 from wizard.model.inputs.project import Project
 from wizard.model.values.faults import InputFault
 from wizard.model.values.text import ENGLISH
 from wizard.model.values.units import GIB
+from wizard.prices.parts.described_parts import draft_part
+from wizard.prices.parts.part_drafts import draft_of
+from wizard.prices.quotes.configured_server import ConfiguredServer, draft_chassis, draft_content
+from wizard.project.desktops import DESKTOP_LABELS, desktop_group
+from wizard.sending.revisions import freeze_revision
 
 THREE_NODES = {"platform": "sr655-v3", "topology": "hci-ceph", "max_nodes_per_site": 3}
 SERVERS = {"name": "Servers", "count": 40, "vcpus": 4, "memory": "16 GiB", "disk": "100 GiB"}

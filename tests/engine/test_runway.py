@@ -7,7 +7,6 @@ import pytest
 
 from tests.support.engine.projects import group, make_project
 from wizard.documents.offer.document import offer_document
-from wizard.flow.export.preparing import build_full_offer
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.inputs.answers import with_answer
 from wizard.model.parts.topology import Topology
@@ -16,6 +15,7 @@ from wizard.model.results.runway import first_limit
 from wizard.model.values.text import ENGLISH
 from wizard.model.values.units import months_between
 from wizard.persistence.projects import read_project
+from wizard.sending.preparing import build_full_offer
 
 pytestmark = pytest.mark.slow
 

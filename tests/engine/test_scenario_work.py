@@ -6,8 +6,8 @@ import pytest
 
 from tests.support.days import DAY
 from wizard.api import Project, bundled_sizer
+from wizard.choices.fixes.remedies import find_remedies
 from wizard.engine.existing_servers import verdict
-from wizard.flow.scenarios.remedies import find_remedies
 
 SIZER = bundled_sizer()
 

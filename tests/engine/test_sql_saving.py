@@ -6,11 +6,11 @@ import pytest
 
 from tests.support.deals import Deal
 from tests.support.engine.projects import group, make_project
+from wizard.choices.results.design_limits import describe_limits
+from wizard.documents.offer.commercial.price import licence_notes
 from wizard.documents.offer.document import offer_source
-from wizard.documents.offer.price import licence_notes
 from wizard.engine.pipeline.saving_hints import hinted_project, saving_hints
 from wizard.engine.pipeline.sql_saving import SQL_KEY
-from wizard.flow.results.design_limits import describe_limits
 from wizard.model.parts.topology import Topology
 from wizard.model.values.text import ENGLISH
 

@@ -8,9 +8,9 @@ import pytest
 
 from tests.support.days import DAY
 from tests.support.engine.equal_vms import size_every_topology
+from wizard.choices.fixes.remedies import find_remedies
 from wizard.flow.offers import make_offer
-from wizard.flow.results.outcome import main_savings
-from wizard.flow.scenarios.remedies import find_remedies
+from wizard.flow.outcome import main_savings
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.inputs.project import Project
 from wizard.model.parts.topology import Topology

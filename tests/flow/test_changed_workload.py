@@ -14,12 +14,12 @@ from tests.support.deals import (
     with_budget,
 )
 from tests.support.engine.kept_deals import accepted
-from wizard.flow.offer.replaced_parts import describe_replaced_parts
-from wizard.flow.scenarios.design_notices import design_notices
-from wizard.flow.scenarios.design_prices import FurtherPrices
-from wizard.flow.scenarios.priced_hardware import lost_priced_parts, price_way_back
+from wizard.choices.design.design_notices import design_notices
+from wizard.choices.design.design_prices import FurtherPrices
+from wizard.choices.design.priced_hardware import lost_priced_parts, price_way_back
 from wizard.model.inputs.design_parts import BACKUP_PART, DesignPart
 from wizard.model.inputs.revisions import is_unchanged_since_sent
+from wizard.offer.editing.replaced_parts import describe_replaced_parts
 from wizard.persistence.projects import project_text, read_project
 
 pytestmark = pytest.mark.slow

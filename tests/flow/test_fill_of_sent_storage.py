@@ -3,7 +3,7 @@
 import pytest
 
 from tests.support.deals import Deal
-from tests.support.flow.tiny_deals import VMS, tiny_project
+from tests.support.offers.tiny_deals import VMS, tiny_project
 
 
 @pytest.mark.parametrize(("percent", "grows"), [(94, False), (97, True)])

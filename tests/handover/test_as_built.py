@@ -7,14 +7,14 @@ import pytest
 
 from tests.support.handover.built_files import simulate_cluster_output, write_cluster_output
 from tests.support.handover.examples import DAY, SIZER, example_with_offer
-from wizard.flow.export.revisions import freeze_revision
-from wizard.flow.export.status import with_revision_outcome
-from wizard.flow.project.answers import with_answer
 from wizard.handover.as_built import compare_as_built, write_acceptance_report
 from wizard.handover.sold_design import find_sold_offer
 from wizard.model.values.faults import FileFault, InputFault
 from wizard.model.values.text import ENGLISH
 from wizard.model.values.units import GIB
+from wizard.project.answers import with_answer
+from wizard.sending.revisions import freeze_revision
+from wizard.sending.status import with_revision_outcome
 
 
 def sent_project():

@@ -7,18 +7,18 @@ from datetime import UTC, datetime, timedelta
 import pytest
 
 from tests.support.engine import sites
-from tests.support.flow.cached_offers import offer_for
-from tests.support.flow.sent_examples import RELEASES, SIZER, offer_of, runbook_of
 from tests.support.handover.site_designs import PROJECTS
+from tests.support.offers.cached_offers import offer_for
+from tests.support.offers.sent_examples import RELEASES, SIZER, offer_of, runbook_of
 from wizard.api import change_project
 from wizard.documents.offer.document import offer_document
 from wizard.engine.backup.retention import simulate_history
-from wizard.flow.installation.plan import build_handover_plan
-from wizard.flow.offer.revision_labels import with_next_revision
 from wizard.handover.documents.folder import handover_text_files
+from wizard.handover.installation.plan import build_handover_plan
 from wizard.model.inputs.project import Keep
 from wizard.model.labels.names import describe_retention
 from wizard.model.values.text import ENGLISH, Text
+from wizard.offer.revision_labels import with_next_revision
 from wizard.persistence.projects import read_project
 
 pytestmark = pytest.mark.slow

@@ -6,19 +6,19 @@ import pytest
 
 from tests.support.days import DAY
 from tests.support.handover.designs import PROJECT_DATA, cached_plan, handover_files, runbook_commands, size_and_offer
+from wizard.choices.configurator.editor import HardwareEditor
+from wizard.choices.configurator.pin_scope import PinScope
 from wizard.documents.offer.document import offer_document
-from wizard.flow.configurator.editor import HardwareEditor
-from wizard.flow.configurator.pin_scope import PinScope
-from wizard.flow.export.revisions import freeze_revision
-from wizard.flow.installation.plan import build_handover_plan
-from wizard.flow.offer.position_edits import change_terms
 from wizard.flow.sizing import bundled_sizer
 from wizard.handover.documents.folder import handover_text_files
+from wizard.handover.installation.plan import build_handover_plan
 from wizard.model.inputs.answers import with_answers
 from wizard.model.inputs.project import Project
 from wizard.model.values.text import ENGLISH
 from wizard.model.values.units import GIB
+from wizard.offer.items.position_edits import change_terms
 from wizard.persistence.projects import plain_project
+from wizard.sending.revisions import freeze_revision
 
 pytestmark = pytest.mark.slow
 

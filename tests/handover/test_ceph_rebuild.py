@@ -9,10 +9,10 @@ import pytest
 from tests.support.engine.projects import group
 from tests.support.handover.crush_model import Osd, PlacedPool, read_pools
 from tests.support.handover.designs import size_and_offer
-from wizard.flow.installation.plan import build_handover_plan
 from wizard.flow.sizing import bundled_sizer
 from wizard.handover.documents.ceph import device_class_of
 from wizard.handover.documents.folder import handover_text_files
+from wizard.handover.installation.plan import build_handover_plan
 from wizard.model.inputs.project import Project
 from wizard.model.values.text import ENGLISH
 

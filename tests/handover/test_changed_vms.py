@@ -19,7 +19,7 @@ from tests.support.handover.migration import (
     with_groups,
 )
 from wizard.cli import main
-from wizard.documents.formatting import Formatter
+from wizard.documents.wording.formatting import Formatter
 from wizard.handover.documents.folder import handover_text_files
 from wizard.handover.documents.guest_list import guest_workbook
 from wizard.model.inputs.project import Project

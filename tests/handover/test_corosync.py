@@ -13,10 +13,10 @@ from tests.support.handover import corosync_cluster
 from tests.support.handover.designs import size_and_offer
 from tests.support.heavy_tools import need_checkers, need_file
 from wizard.engine.drill.cluster_model import cable_device
-from wizard.flow.installation.plan import build_handover_plan
-from wizard.flow.results.drill import build_drill
+from wizard.flow.drill import build_drill
 from wizard.flow.sizing import bundled_sizer
 from wizard.handover.documents.folder import handover_text_files
+from wizard.handover.installation.plan import build_handover_plan
 from wizard.model.inputs.project import Project
 from wizard.model.values.text import ENGLISH
 

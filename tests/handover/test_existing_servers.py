@@ -13,9 +13,9 @@ from tests.support.handover.shell import run_bash
 from wizard.engine.drill.guests import GuestPlacement
 from wizard.engine.drill.simulation import build_cluster_models
 from wizard.engine.requirements.defaults import resolve_answers
-from wizard.flow.installation.plan import build_handover_plan
 from wizard.flow.sizing import bundled_sizer
 from wizard.handover.documents.folder import handover_text_files
+from wizard.handover.installation.plan import build_handover_plan
 from wizard.model.values.faults import InputFault
 from wizard.model.values.text import ENGLISH
 from wizard.persistence.languages import language

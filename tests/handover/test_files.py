@@ -21,10 +21,10 @@ from tests.support.heavy_tools import need_checkers
 from tests.support.paths import DATA, SUPPORT
 from wizard.engine.drill.simulation import FailureDrill
 from wizard.engine.requirements.defaults import resolve_answers
-from wizard.flow.installation.plan import build_handover_plan
 from wizard.flow.sizing import bundled_sizer
 from wizard.handover.documents.folder import handover_text_files
 from wizard.handover.documents.runbook import wrap_command
+from wizard.handover.installation.plan import build_handover_plan
 from wizard.handover.writing import handover_warnings
 from wizard.model.inputs.project import Project
 from wizard.model.parts.topology import Topology

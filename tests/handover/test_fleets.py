@@ -4,10 +4,10 @@ import pytest
 
 from tests.support.days import DAY
 from tests.support.features import HOST, SIZER, project_data
-from wizard.flow.installation.plan import MAX_BRANCHES, build_handover_plan
+from wizard.flow.drill import build_drill
 from wizard.flow.offers import make_offer
-from wizard.flow.results.drill import build_drill
 from wizard.handover.documents.folder import handover_text_files
+from wizard.handover.installation.plan import MAX_BRANCHES, build_handover_plan
 from wizard.model.inputs.project import Project
 from wizard.model.values.faults import InputFault
 from wizard.model.values.text import ENGLISH

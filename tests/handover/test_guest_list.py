@@ -27,15 +27,15 @@ from tests.support.handover.migration import (
     plan_for,
 )
 from wizard.cli import main
-from wizard.documents.formatting import Formatter
-from wizard.flow.export.revisions import freeze_revision
-from wizard.flow.installation.plan import with_handover_override
+from wizard.documents.wording.formatting import Formatter
 from wizard.handover.documents.folder import handover_text_files
 from wizard.handover.documents.guest_list import OBSTACLE_TASKS, guest_workbook
+from wizard.handover.installation.plan import with_handover_override
 from wizard.model.inputs.stored_inventory import VmObstacle
 from wizard.model.values.faults import InputFault
 from wizard.model.values.text import ENGLISH
 from wizard.persistence.projects import read_project
+from wizard.sending.revisions import freeze_revision
 
 
 def waves_of(plan):

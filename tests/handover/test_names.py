@@ -16,16 +16,16 @@ from tests.support.handover.designs import (
     size_and_offer,
 )
 from wizard.cli import main
-from wizard.flow.export.copies import copy_for_new_customer
-from wizard.flow.export.revisions import freeze_revision
-from wizard.flow.installation.plan import build_handover_plan, with_handover_override
-from wizard.flow.offer.customer_view import requirements_only
-from wizard.flow.project.pseudonyms import pseudonymise_project
 from wizard.flow.sizing import bundled_sizer
+from wizard.handover.installation.plan import build_handover_plan, with_handover_override
 from wizard.handover.writing import write_handover
 from wizard.model.inputs.revisions import is_unchanged_since_sent
 from wizard.model.values.faults import InputFault
 from wizard.model.values.text import ENGLISH
+from wizard.offer.customer_view import requirements_only
+from wizard.sending.copies import copy_for_new_customer
+from wizard.sending.pseudonyms import pseudonymise_project
+from wizard.sending.revisions import freeze_revision
 
 TWO_NODE_EXAMPLE = "branch-office"
 

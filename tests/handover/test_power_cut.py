@@ -8,9 +8,9 @@ import pytest
 from tests.support.engine.projects import group
 from tests.support.handover.designs import size_and_offer
 from tests.support.handover.mock_cluster import MockCluster, files_of
-from wizard.flow.installation.plan import build_handover_plan
 from wizard.flow.sizing import bundled_sizer
 from wizard.handover.documents.folder import handover_text_files
+from wizard.handover.installation.plan import build_handover_plan
 from wizard.model.inputs.project import Project
 from wizard.model.values.text import ENGLISH
 

@@ -11,14 +11,14 @@ from tests.support.documents.once import pdf
 from tests.support.documents.reading import pdf_text
 from tests.support.engine.drills import find_scenario
 from tests.support.engine.projects import group
-from tests.support.flow.remedies import remedies_by_key
 from tests.support.handover.designs import size_and_offer
 from tests.support.handover.ha_model import Host, after_repair, problems_after, read_resources
+from tests.support.offers.remedies import remedies_by_key
 from tests.support.property_runs import example_count
-from wizard.flow.installation.plan import build_handover_plan
-from wizard.flow.results.drill import build_drill
+from wizard.flow.drill import build_drill
 from wizard.flow.sizing import bundled_sizer
 from wizard.handover.documents.folder import handover_text_files
+from wizard.handover.installation.plan import build_handover_plan
 from wizard.model.inputs.project import Project
 from wizard.model.results.server_failure import tolerated_failures
 from wizard.model.values.text import ENGLISH

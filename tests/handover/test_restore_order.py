@@ -11,9 +11,9 @@ from tests.support.engine import sites
 from tests.support.handover.designs import size_and_offer
 from tests.support.handover.two_sites import TwoSites
 from wizard.engine.drill.restore_order import Restore, order_restores
-from wizard.flow.installation.plan import build_handover_plan
 from wizard.flow.sizing import bundled_sizer
 from wizard.handover.documents.folder import handover_text_files
+from wizard.handover.installation.plan import build_handover_plan
 from wizard.model.values.text import ENGLISH
 
 FOLDER = "clusters/pve-s1"

@@ -10,9 +10,9 @@ from tests.support.handover.designs import size_and_offer
 from tests.support.handover.site_designs import PROJECTS, files, plan
 from tests.support.heavy_tools import need_tool
 from tests.support.paths import ROOT
-from wizard.flow.installation.plan import build_handover_plan
 from wizard.flow.sizing import bundled_sizer
 from wizard.handover.documents.folder import handover_text_files
+from wizard.handover.installation.plan import build_handover_plan
 from wizard.model.inputs.project import Project
 from wizard.model.values.text import ENGLISH
 

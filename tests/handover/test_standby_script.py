@@ -12,10 +12,10 @@ from tests.support.handover.ceph_pair import wait_for
 from tests.support.handover.designs import size_and_offer
 from tests.support.handover.site_designs import files, plan
 from tests.support.handover.two_sites import TwoSites, next_second
-from wizard.flow.installation.plan import build_handover_plan
 from wizard.flow.sizing import bundled_sizer
 from wizard.handover.documents.folder import handover_text_files
 from wizard.handover.documents.standby import standby_list_lines
+from wizard.handover.installation.plan import build_handover_plan
 from wizard.model.values.text import ENGLISH
 
 pytestmark = [pytest.mark.slow, pytest.mark.posix]

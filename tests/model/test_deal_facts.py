@@ -5,7 +5,7 @@ from typing import NamedTuple
 import pytest
 
 from tests.support.days import DAY
-from tests.support.flow.tiny_deals import (
+from tests.support.offers.tiny_deals import (
     DEPOT,
     HOSTS,
     OFFICE,

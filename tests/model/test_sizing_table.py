@@ -9,7 +9,7 @@ from tests.support.days import DAY
 from tests.support.documents.sizing_table import check_printed_table
 from tests.support.examples import EXAMPLES, FURTHER_PROJECTS, assess_example
 from tests.support.features import FEATURES, SIZER, project_with
-from wizard.flow.layout_capacity import layout_capacity, layout_table
+from wizard.choices.configurator.layout_capacity import layout_capacity, layout_table
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.inputs.answers import with_answers
 from wizard.model.results.layout import LAYOUT_ADAPTER

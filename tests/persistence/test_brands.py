@@ -10,13 +10,13 @@ from hypothesis import strategies as st
 from tests.support.brands import write_brand
 from tests.support.documents import sample
 from wizard.assets import AssetKind, asset_folder
-from wizard.flow.export.branding import BrandingService
 from wizard.model.inputs.brand import BRAND_TEXT_KINDS, Brand, BrandFile
 from wizard.model.values.text import ENGLISH
 from wizard.persistence import files
 from wizard.persistence.brands import brand_version, configured_brand, read_brand, replace_brand
 from wizard.persistence.faults import FileFault, SaveFault
 from wizard.persistence.settings import FOLDER_VARIABLE, read_settings
+from wizard.sending.branding import BrandingService
 
 EXAMPLE = asset_folder(AssetKind.TEMPLATES) / "brand"
 NAMES = st.text(st.characters(blacklist_categories=("Cs",)), max_size=200)

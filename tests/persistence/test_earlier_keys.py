@@ -15,13 +15,13 @@ from tests.support.days import DAY
 from tests.support.features import SIZER
 from tests.support.reworded import stored_states
 from wizard.engine.revisions.sent import _as_warning
-from wizard.flow.offer.accepted_warnings import accept_warning, acceptance_reason
-from wizard.flow.offer.customer_view import without_seller_waivers
 from wizard.model.inputs.offer_terms import OfferTerms, WarningWaiver
 from wizard.model.inputs.stored_inventory import ImportNote
 from wizard.model.results.findings import Finding
 from wizard.model.values.judgement import Level
 from wizard.model.values.text import Text
+from wizard.offer.checks.accepted_warnings import accept_warning, acceptance_reason
+from wizard.offer.customer_view import without_seller_waivers
 from wizard.persistence.earlier_keys import figure_key
 from wizard.persistence.projects import plain_project, read_project
 from wizard.persistence.tender_history import read_answer_history

@@ -15,12 +15,10 @@ from tests.support.questionnaires import returned_project
 from tests.support.tender.schedules import priced, read_form, row_named
 from wizard.engine.requirements.held_concessions import held_concessions
 from wizard.flow.export_options import Order
-from wizard.flow.offer.accepted_warnings import accepted_warnings
-from wizard.flow.prices.part_edits import reseller_discount
-from wizard.flow.project.planning_rules import project_rules
 from wizard.flow.quoting import order_contents
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.stored.sent_result import stored_offer
+from wizard.offer.checks.accepted_warnings import accepted_warnings
 from wizard.persistence.brands import read_brand
 from wizard.persistence.catalogues import read_catalogue
 from wizard.persistence.languages import language
@@ -29,6 +27,8 @@ from wizard.persistence.recovery import read_recovery
 from wizard.persistence.sent_files import restore_sent_files
 from wizard.persistence.settings import read_settings
 from wizard.persistence.tender_history import read_answer_history
+from wizard.prices.catalogue.part_edits import reseller_discount
+from wizard.project.planning_rules import project_rules
 from wizard.tender.schedule.pricing import price_schedule
 from wizard.tender.service import TenderService
 

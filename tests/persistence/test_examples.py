@@ -5,10 +5,10 @@ from pathlib import Path
 import pytest
 
 from wizard.assets import AssetKind, asset_folder
-from wizard.flow.project.examples import PROJECT_TEMPLATES
 from wizard.model.inputs.project import Project
 from wizard.model.values.units import TIB
 from wizard.persistence.projects import project_text, read_project
+from wizard.project.examples import PROJECT_TEMPLATES
 
 EXAMPLES = sorted((asset_folder(AssetKind.TEMPLATES) / "examples").glob("*.json"))
 

@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from wizard.importers.read_inventory import import_files
+from wizard.inventory.read_inventory import import_files
 from wizard.model.values.faults import FileFault
 from wizard.persistence.faults import SaveFault
 from wizard.persistence.files import read_bytes, write_files

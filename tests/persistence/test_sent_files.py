@@ -10,7 +10,7 @@ from pathlib import Path
 
 import pytest
 
-from wizard.flow.project.opening import open_project
+from wizard.flow.opening import open_project
 from wizard.model.inputs.project import Project, Revision
 from wizard.persistence.faults import FileFault, OtherVersionFault, SaveFault
 from wizard.persistence.projects import read_project, write_project

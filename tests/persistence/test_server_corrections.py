@@ -4,7 +4,7 @@ import json
 
 import pytest
 
-from tests.support.flow.sent_examples import RELEASES
+from tests.support.offers.sent_examples import RELEASES
 from wizard.persistence.catalogues import bundled_catalogue, catalogue_of, read_catalogue, write_catalogue
 
 LAST = RELEASES / "f94c7046" / "catalogue.json"

@@ -4,7 +4,7 @@ import json
 from statistics import median
 
 from tests.support.paths import DATA
-from wizard.flow.layout_capacity import layout_capacity
+from wizard.choices.configurator.layout_capacity import layout_capacity
 from wizard.model.results.layout import CephLayout
 from wizard.model.values.units import TIB
 

@@ -5,29 +5,29 @@ from itertools import takewhile
 from typing import NamedTuple
 
 from tests.support.days import DAY
-from wizard.flow.availability.fields import with_product
-from wizard.flow.availability.options import price_segments, price_targets
-from wizard.flow.scenarios.assumption_choices import extra_cost_net, price_answers
-from wizard.flow.scenarios.branch_restart import price_branch_lines
-from wizard.flow.scenarios.budget_answer import answer_budget
-from wizard.flow.scenarios.budget_ways import find_ways_out
-from wizard.flow.scenarios.design_prices import further_prices
-from wizard.flow.scenarios.failure_levels import price_failure_levels
-from wizard.flow.scenarios.redesign import find_redesign
-from wizard.flow.scenarios.remedies import find_remedies
-from wizard.flow.scenarios.site_choices import price_site_rows
-from wizard.flow.scenarios.topology_prices import topology_prices
-from wizard.flow.self_assessment.result import assess_choices
-from wizard.flow.today.choices import with_basis
-from wizard.flow.today.hardware_ways import reusable_clusters
-from wizard.flow.today.prices import today_prices
-from wizard.flow.today.switches import SwitchPorts, price_speeds
-from wizard.flow.today.upgrade_prices import price_upgrade_options
-from wizard.flow.today.way_prices import way_change
+from wizard.choices.alternatives.topology_prices import topology_prices
+from wizard.choices.availability.failure_levels import price_failure_levels
+from wizard.choices.availability.fields import with_product
+from wizard.choices.availability.options import price_segments, price_targets
+from wizard.choices.budget.budget_answer import answer_budget
+from wizard.choices.budget.budget_ways import find_ways_out
+from wizard.choices.current_setup.choices import with_basis
+from wizard.choices.current_setup.hardware_ways import reusable_clusters
+from wizard.choices.current_setup.prices import today_prices
+from wizard.choices.current_setup.switches import SwitchPorts, price_speeds
+from wizard.choices.current_setup.upgrade_prices import price_upgrade_options
+from wizard.choices.current_setup.way_prices import way_change
+from wizard.choices.design.assumption_choices import extra_cost_net, price_answers
+from wizard.choices.design.design_prices import further_prices
+from wizard.choices.fixes.remedies import find_remedies
+from wizard.choices.redesign import find_redesign
+from wizard.choices.sites.branch_restart import price_branch_lines
+from wizard.choices.sites.site_choices import price_site_rows
 from wizard.model.inputs.design_parts import BACKUP_PART
 from wizard.model.inputs.project import Project
 from wizard.model.results.change_pricing import PricedChange
 from wizard.model.values.text import ENGLISH
+from wizard.self_assessment.result import assess_choices
 
 
 class Choice(NamedTuple):

@@ -2,7 +2,7 @@
 
 from fractions import Fraction
 
-from tests.support.importers.inventories import build_inventory
+from tests.support.inventory.inventories import build_inventory
 from wizard.model.imported.inventory import Guest
 from wizard.model.inputs.stored_inventory import SourceDatastore, SourceHosts
 from wizard.model.parts.servers import Datastore, HostLoad, Server

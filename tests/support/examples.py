@@ -5,11 +5,11 @@ from pathlib import Path
 
 from tests.support.days import DAY
 from wizard.assets import AssetKind, asset_folder
-from wizard.flow.export.preparing import build_full_offer
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.inputs.project import Project
 from wizard.model.results.assessment import Assessment
 from wizard.model.sales.offer import Offer
+from wizard.sending.preparing import build_full_offer
 
 EXAMPLES = sorted((asset_folder(AssetKind.TEMPLATES) / "examples").glob("*.json"))
 FURTHER_PROJECTS = sorted((Path(__file__).parents[1] / "data" / "projects").glob("*.json"))

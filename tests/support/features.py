@@ -8,11 +8,11 @@ from tests.support.days import DAY
 from tests.support.engine.sites import servers
 from tests.support.prices.configured_servers import with_quoted_nodes
 from tests.support.prices.server_quotes import quote
-from wizard.flow.guided.steps import new_project
-from wizard.flow.prices.configured_server import ConfiguredServer, draft_chassis, draft_content
 from wizard.flow.sizing import bundled_sizer
+from wizard.flow.steps import new_project
 from wizard.model.inputs.project import Project
 from wizard.persistence.projects import plain_project
+from wizard.prices.quotes.configured_server import ConfiguredServer, draft_chassis, draft_content
 
 SIZER = bundled_sizer()
 MAIN = "Works"

@@ -7,34 +7,34 @@ from tests.support import tutorial
 from tests.support.days import DAY
 from tests.support.deals import SIZER, Deal
 from tests.support.requirement_lists import read_requirements
-from wizard.documents.formatting import Formatter
-from wizard.flow.guided.steps import new_project
-from wizard.flow.inventory.places import MAIN_PLACE
-from wizard.flow.offer.confirmation import confirm_prices
-from wizard.flow.offer.grid import enter_in_row, grid_rows
-from wizard.flow.offer.position_edits import add_position
-from wizard.flow.offer.target_price import with_discount
-from wizard.flow.project.examples import sample_files
-from wizard.flow.project.from_totals import WorkloadTotals, sized_totals, with_totals
-from wizard.flow.project.given_hardware import FIRST_HARDWARE, with_stated_standard
-from wizard.flow.results.branches import price_per_branch
-from wizard.flow.results.money_rows import money_rows
-from wizard.flow.scenarios.alternatives import find_alternatives
-from wizard.flow.scenarios.backup_choices import DISKS, NO_BACKUP, NO_OFFSITE, PROVIDER_COPY, TAPE, price_choice
-from wizard.flow.scenarios.branch_restart import price_restart
-from wizard.flow.scenarios.budget_answer import answer_budget
-from wizard.flow.scenarios.failure_levels import price_level
-from wizard.flow.scenarios.price_gaps import find_price_gap
-from wizard.flow.scenarios.site_choices import row_change
-from wizard.flow.scenarios.subscription_choices import price_subscription
-from wizard.flow.scenarios.vm_choice_price import price_vm_choice
-from wizard.flow.self_assessment.result import assess_choices
-from wizard.flow.today.choices import with_basis
-from wizard.flow.today.hardware_ways import with_way
+from wizard.choices.alternatives.designs import find_alternatives
+from wizard.choices.availability.backup_choices import DISKS, NO_BACKUP, NO_OFFSITE, PROVIDER_COPY, TAPE, price_choice
+from wizard.choices.availability.failure_levels import price_level
+from wizard.choices.budget.budget_answer import answer_budget
+from wizard.choices.current_setup.choices import with_basis
+from wizard.choices.current_setup.hardware_ways import with_way
+from wizard.choices.design.price_gaps import find_price_gap
+from wizard.choices.design.subscription_choices import price_subscription
+from wizard.choices.results.money_rows import money_rows
+from wizard.choices.sites.branch_restart import price_restart
+from wizard.choices.sites.branches import price_per_branch
+from wizard.choices.sites.site_choices import row_change
+from wizard.choices.sites.vm_choice_price import price_vm_choice
+from wizard.documents.wording.formatting import Formatter
+from wizard.flow.steps import new_project
+from wizard.inventory.places import MAIN_PLACE
 from wizard.model.inputs.answers import with_answers
 from wizard.model.values.text import ENGLISH
 from wizard.model.values.units import GIB
-from wizard.tender.fit_design import DesignFitter
+from wizard.offer.editing.confirmation import confirm_prices
+from wizard.offer.editing.grid import enter_in_row, grid_rows
+from wizard.offer.editing.target_price import with_discount
+from wizard.offer.items.position_edits import add_position
+from wizard.project.examples import sample_files
+from wizard.project.from_totals import WorkloadTotals, sized_totals, with_totals
+from wizard.project.given_hardware import FIRST_HARDWARE, with_stated_standard
+from wizard.self_assessment.result import assess_choices
+from wizard.tender.fitting.fit_design import DesignFitter
 
 GROWTH = "workload.growth_percent_per_year"
 

@@ -2,9 +2,9 @@
 
 from tests.support.days import DAY
 from tests.support.deals import SIZER
-from wizard.flow.scenarios.backup_choices import ONLY_PROVIDER, PROVIDER_COPY, price_choice
-from wizard.flow.scenarios.failure_levels import price_failure_levels
-from wizard.flow.scenarios.remedies import with_remedies
+from wizard.choices.availability.backup_choices import ONLY_PROVIDER, PROVIDER_COPY, price_choice
+from wizard.choices.availability.failure_levels import price_failure_levels
+from wizard.choices.fixes.remedies import with_remedies
 
 
 def check_one_price(selectable, partner):

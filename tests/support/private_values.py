@@ -11,17 +11,17 @@ from pydantic import BaseModel
 from tests.support.commands import run_command
 from tests.support.days import DAY
 from tests.support.deals import Deal
-from tests.support.flow.secrets import amount_spellings, extract_all_texts
+from tests.support.offers.secrets import amount_spellings, extract_all_texts
 from tests.support.paths import ROOT
-from wizard.flow.offer.position_edits import change_group, change_position
-from wizard.flow.prices.price_list_import import with_prices
 from wizard.flow.sizing import Sizer
 from wizard.model.inputs.project import Project
 from wizard.model.parts.catalogue import Price
+from wizard.offer.items.position_edits import change_group, change_position
 from wizard.persistence.catalogues import bundled_catalogue
 from wizard.persistence.project_changes import change_project
 from wizard.persistence.projects import read_project
 from wizard.persistence.rulebook import bundled_rulebook
+from wizard.prices.price_lists.price_list_import import with_prices
 
 SELLER = "the seller's internal costing"
 CUSTOMER = "the customer's documents"

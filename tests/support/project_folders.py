@@ -7,13 +7,13 @@ from datetime import date
 from functools import cache
 from pathlib import Path
 
-from wizard.flow.export.revisions import freeze_revision
-from wizard.flow.offer.position_edits import change_terms
 from wizard.flow.offers import make_offer
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.inputs.project import Project
 from wizard.model.values.text import ENGLISH
+from wizard.offer.items.position_edits import change_terms
 from wizard.persistence.projects import project_text, read_project
+from wizard.sending.revisions import freeze_revision
 
 SENT_ON = date(2026, 10, 1)
 

@@ -4,9 +4,9 @@ import openpyxl
 
 from tests.support.days import DAY
 from wizard.cli.inventory import import_form
-from wizard.flow.questionnaire.blank import write_questionnaire
 from wizard.model.values.text import ENGLISH
 from wizard.persistence.languages import language
+from wizard.self_assessment.questionnaire.blank import write_questionnaire
 
 AMBIGUOUS_LIST = [["Name", "vCPU", "RAM (GB)", "Disk (GB)"], ["db", 2, 8, 100], ["db", 2, 8, 900], ["web", 2, 4, 40]]
 """It cannot be imported before someone says whether “db” is two VMs, or one with two disks."""

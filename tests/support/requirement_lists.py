@@ -4,7 +4,7 @@ from collections.abc import Mapping
 from pathlib import Path
 
 from wizard.model.inputs.tender import RequirementList
-from wizard.tender.importer.read import missing_list_fault, open_requirements
+from wizard.tender.reading.read import missing_list_fault, open_requirements
 
 
 def read_requirements(path: Path, overrides: Mapping[str, str] | None = None) -> RequirementList:

@@ -11,8 +11,8 @@ import sys
 from pathlib import Path
 
 from tests.support.days import DAY
-from wizard.flow.project.presets import load_presets
 from wizard.model.values.text import StoredTemplate, Text
+from wizard.project.presets import load_presets
 
 
 class _Reworded(str):
@@ -35,16 +35,16 @@ def reword_all_texts():
 def stored_state(project):
     """Return everything that follows from a project's stored references, without any wording."""
     from wizard.documents.proofs.collect import collect_proofs
-    from wizard.flow.offer.accepted_warnings import acceptance_reason, warning_keys
-    from wizard.flow.offer.remedy_options import check_remedy_options
     from wizard.flow.offers import make_offer
-    from wizard.flow.project.applications import application_size
-    from wizard.flow.project.from_totals import find_average_groups
     from wizard.flow.sizing import bundled_sizer
     from wizard.model.inputs.revisions import is_unchanged_since_sent
     from wizard.model.inputs.tender import Answer, Requirement
-    from wizard.tender.answers import apply_bidder_answers
-    from wizard.tender.confirmation import design_digest
+    from wizard.offer.checks.accepted_warnings import acceptance_reason, warning_keys
+    from wizard.offer.items.remedy_options import check_remedy_options
+    from wizard.project.applications import application_size
+    from wizard.project.from_totals import find_average_groups
+    from wizard.tender.answering.answers import apply_bidder_answers
+    from wizard.tender.answering.confirmation import design_digest
 
     offer = make_offer(project, bundled_sizer().size(project, DAY, offered_only=True), on=DAY, view="internal")
     # A warning of an earlier release may be advice today.

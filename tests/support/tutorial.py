@@ -5,26 +5,26 @@ from decimal import Decimal
 
 from tests.support.days import DAY
 from tests.support.deals import Deal
-from tests.support.importers.imported_projects import draft_project
+from tests.support.inventory.imported_projects import draft_project
 from wizard.assets import AssetKind, asset_folder
+from wizard.choices.availability.backup_choices import OFFLINE_ROW, OFFSITE_ROW, price_tick
+from wizard.choices.current_setup.equipment import SERVERS_PATH, STORAGE_PATH, with_equipment_row
+from wizard.choices.current_setup.plan import with_first_plan, with_open_proposals_accepted, with_purchase_year
 from wizard.cli import main
-from wizard.flow.guided.steps import new_project
-from wizard.flow.inventory.importing import read_inventory
-from wizard.flow.offer.grid import enter_in_row, grid_rows
-from wizard.flow.offer.position_edits import change_terms
-from wizard.flow.offer.services import estimate_service_days, propose_services
-from wizard.flow.prices.supplier_quote import with_offer_margin
-from wizard.flow.project.branches import with_branch_vms
-from wizard.flow.project.examples import sample_files
-from wizard.flow.project.site_layout import branch_sites, with_site_layout
-from wizard.flow.scenarios.backup_choices import OFFLINE_ROW, OFFSITE_ROW, price_tick
-from wizard.flow.self_assessment.workload import with_staff_size
 from wizard.flow.sizing import bundled_sizer
-from wizard.flow.today.equipment import SERVERS_PATH, STORAGE_PATH, with_equipment_row
-from wizard.flow.today.plan import with_first_plan, with_open_proposals_accepted, with_purchase_year
+from wizard.flow.steps import new_project
+from wizard.inventory.importing import read_inventory
 from wizard.model.inputs.answers import with_answers
 from wizard.model.inputs.project import PROJECT_FORMAT, Project
 from wizard.model.results.change_pricing import ChangePricer
+from wizard.offer.editing.grid import enter_in_row, grid_rows
+from wizard.offer.items.position_edits import change_terms
+from wizard.offer.scope.services import estimate_service_days, propose_services
+from wizard.prices.quotes.supplier_quote import with_offer_margin
+from wizard.project.branches import with_branch_vms
+from wizard.project.examples import sample_files
+from wizard.project.site_layout import branch_sites, with_site_layout
+from wizard.self_assessment.workload import with_staff_size
 
 COMPANIES = {
     "en": ("Fantasia Metal Works Ltd", "Example Systems Ltd"),

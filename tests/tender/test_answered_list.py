@@ -15,8 +15,8 @@ from tests.support.requirement_lists import read_requirements
 from wizard.documents.proofs.collect import collect_proofs
 from wizard.model.values.text import ENGLISH
 from wizard.persistence.languages import language
-from wizard.tender.answered_list import fill_requirement_list
-from wizard.tender.answers import propose_answer
+from wizard.tender.answering.answers import propose_answer
+from wizard.tender.bid.answered_list import fill_requirement_list
 
 PROOFS = collect_proofs(sample.offer())
 REQUIREMENT = "Mindestens 3 Server"

@@ -8,8 +8,8 @@ from wizard.documents.proofs.collect import collect_proofs
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.inputs.tender import Requirement
 from wizard.model.values.text import ENGLISH
-from wizard.tender.answers import propose_answer
-from wizard.tender.bid_files import build_bid_bundle
+from wizard.tender.answering.answers import propose_answer
+from wizard.tender.bid.bid_files import build_bid_bundle
 
 pytestmark = pytest.mark.slow
 

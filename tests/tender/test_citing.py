@@ -15,11 +15,11 @@ from wizard.model.inputs.tender import Amount, Proof, Requirement
 from wizard.model.values.faults import InputFault
 from wizard.model.values.text import ENGLISH, Text
 from wizard.model.values.units import GB
-from wizard.tender.answers import apply_bidder_answers, follow_moved_rows, propose_answer, set_bidder_answer
-from wizard.tender.citing import hinted_facts, ticked_facts, toggle_fact, with_status, with_words
-from wizard.tender.confirmation import record_figures
-from wizard.tender.products import propose_products, with_products
-from wizard.tender.row_states import row_state
+from wizard.tender.answering.answers import apply_bidder_answers, follow_moved_rows, propose_answer, set_bidder_answer
+from wizard.tender.answering.citing import hinted_facts, ticked_facts, toggle_fact, with_status, with_words
+from wizard.tender.answering.confirmation import record_figures
+from wizard.tender.answering.row_states import row_state
+from wizard.tender.bid.products import propose_products, with_products
 from wizard.tender.service import TenderService
 
 HARDWARE = "0" * 16

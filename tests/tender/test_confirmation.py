@@ -12,17 +12,17 @@ from tests.support.tender.answers import PROJECT
 from tests.support.tender.bids import sizer_with_firm_prices
 from tests.support.tender.fitting import offer_of
 from wizard.cli import main
-from wizard.flow.offer.position_edits import change_edit, change_terms
 from wizard.flow.offers import make_offer
 from wizard.flow.sizing import Sizer, bundled_sizer
 from wizard.model.inputs.answers import with_answer
 from wizard.model.inputs.project import Project
 from wizard.model.inputs.tender import FigureLink, Requirement, RequirementList
 from wizard.model.parts.configuration import Configuration
+from wizard.offer.items.position_edits import change_edit, change_terms
 from wizard.persistence.catalogues import write_catalogue
 from wizard.persistence.projects import read_project, write_project
-from wizard.tender.answers import answer_requirements, check_answers, confirm_answers, set_bidder_answer
-from wizard.tender.confirmation import design_digest, hardware_digest, record_hardware
+from wizard.tender.answering.answers import answer_requirements, check_answers, confirm_answers, set_bidder_answer
+from wizard.tender.answering.confirmation import design_digest, hardware_digest, record_hardware
 
 pytestmark = pytest.mark.slow
 

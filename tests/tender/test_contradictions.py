@@ -9,28 +9,28 @@ import pytest
 
 from tests.support.days import DAY
 from tests.support.deals import SIZER, deal_of
-from tests.support.importers.books import write_workbook
+from tests.support.inventory.books import write_workbook
+from wizard.documents.offer.commercial.server_contents import printed_contents
 from wizard.documents.offer.document import offer_document
-from wizard.documents.offer.server_contents import printed_contents
 from wizard.documents.proofs.collect import collect_proofs
 from wizard.documents.workbook.document import price_sheet
-from wizard.flow.offer.bid_terms import check_binding_date
-from wizard.flow.offer.position_edits import change_terms
 from wizard.flow.offers import make_offer
 from wizard.model.inputs.tender import ManualEntry, Requirement
 from wizard.model.values.text import ENGLISH
+from wizard.offer.checks.bid_terms import check_binding_date
+from wizard.offer.items.position_edits import change_terms
 from wizard.persistence.languages import language
-from wizard.tender.answers import (
+from wizard.tender.answering.answers import (
     change_bidder_answer,
     check_answers,
     confirm_answers,
     copy_shown_figures,
     describe_unread_parts,
 )
-from wizard.tender.citing import with_status
+from wizard.tender.answering.citing import with_status
+from wizard.tender.bid.tasks import limit_tasks, price_tasks
 from wizard.tender.parsing.rows import parse_requirement_row
 from wizard.tender.service import TenderService
-from wizard.tender.tasks import limit_tasks, price_tasks
 
 SERVICE = TenderService(SIZER.size)
 

@@ -8,15 +8,22 @@ from tests.support.deals import deal_of
 from wizard.documents.offer.source_urls import source_url
 from wizard.model.inputs.tender import Requirement
 from wizard.model.values.text import ENGLISH
-from wizard.tender.answers import apply_bidder_answers, check_answers, propose_answer
-from wizard.tender.citing import hinted_facts, ticked_facts, toggle_fact, with_earlier_answer, with_status, with_words
-from wizard.tender.fact_card import find_facts
-from wizard.tender.feature_statements import bundled_statements, statements_for_bid
-from wizard.tender.items import bid_facts
-from wizard.tender.row_states import row_state
+from wizard.tender.answering.answers import apply_bidder_answers, check_answers, propose_answer
+from wizard.tender.answering.citing import (
+    hinted_facts,
+    ticked_facts,
+    toggle_fact,
+    with_earlier_answer,
+    with_status,
+    with_words,
+)
+from wizard.tender.answering.fact_card import find_facts
+from wizard.tender.answering.feature_statements import bundled_statements, statements_for_bid
+from wizard.tender.answering.items import bid_facts
+from wizard.tender.answering.row_states import row_state
+from wizard.tender.answering.suggestions import AnswerSuggester
+from wizard.tender.bid.tasks import statement_tasks
 from wizard.tender.service import TenderService
-from wizard.tender.suggestions import AnswerSuggester
-from wizard.tender.tasks import statement_tasks
 
 HARDWARE = "0" * 16
 

@@ -15,9 +15,9 @@ from wizard.model.inputs.tender import Amount, Answer, ManualEntry, Requirement
 from wizard.model.values.text import ENGLISH
 from wizard.model.values.units import GIB
 from wizard.persistence.projects import read_project, write_project
-from wizard.tender.answers import apply_bidder_answers, change_bidder_answer
+from wizard.tender.answering.answers import apply_bidder_answers, change_bidder_answer
+from wizard.tender.answering.figure_links import figure_name
 from wizard.tender.buyer_files.csv_writer import fill_csv
-from wizard.tender.figure_links import figure_name
 from wizard.tender.service import TenderService
 
 PROOFS = collect_proofs(make_offer(PROJECT, SIZER.size(PROJECT, DAY, design_only=True), on=DAY))

@@ -15,17 +15,17 @@ from tests.support.tender.fitting import EMPTY, PRESCRIBED, offer_of, write_list
 from tests.support.tender.links import link_to
 from wizard.cli import main
 from wizard.documents.proofs.collect import collect_proofs
-from wizard.flow.offer.position_edits import change_terms
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.inputs.answers import with_answer, with_answers
 from wizard.model.inputs.project import Project
 from wizard.model.parts.topology import Topology
 from wizard.model.values.text import ENGLISH
+from wizard.offer.items.position_edits import change_terms
 from wizard.persistence.projects import read_project, write_project
-from wizard.tender.advice_text import describe_fix
-from wizard.tender.answers import answer_requirements, set_bidder_answer
-from wizard.tender.bid_files import build_bid_bundle
-from wizard.tender.fit_design import DesignAdvice, DesignFitter, apply_fix
+from wizard.tender.answering.answers import answer_requirements, set_bidder_answer
+from wizard.tender.bid.bid_files import build_bid_bundle
+from wizard.tender.fitting.advice_text import describe_fix
+from wizard.tender.fitting.fit_design import DesignAdvice, DesignFitter, apply_fix
 
 pytestmark = pytest.mark.slow
 

@@ -7,7 +7,7 @@ import pytest
 
 from tests.support.days import DAY
 from tests.support.deals import deal_of
-from tests.support.importers.books import write_workbook
+from tests.support.inventory.books import write_workbook
 from tests.support.requirement_lists import read_requirements
 from tests.support.tender.fitting import EMPTY, offer_of, write_list
 from wizard.cli import main
@@ -15,13 +15,13 @@ from wizard.flow.sizing import bundled_sizer
 from wizard.model.inputs.answers import with_answer, with_answers
 from wizard.model.values.text import ENGLISH
 from wizard.persistence.projects import read_project, write_project
-from wizard.tender.advice_text import describe_fix
-from wizard.tender.answers import answer_requirements, change_bidder_answer, check_answers
-from wizard.tender.citing import toggle_fact
-from wizard.tender.fit_design import DesignFitter, apply_fix
-from wizard.tender.items import bid_facts
-from wizard.tender.row_states import row_state
-from wizard.tender.tasks import amount_tasks, answer_tasks, backup_tasks, growth_tasks, price_tasks
+from wizard.tender.answering.answers import answer_requirements, change_bidder_answer, check_answers
+from wizard.tender.answering.citing import toggle_fact
+from wizard.tender.answering.items import bid_facts
+from wizard.tender.answering.row_states import row_state
+from wizard.tender.bid.tasks import amount_tasks, answer_tasks, backup_tasks, growth_tasks, price_tasks
+from wizard.tender.fitting.advice_text import describe_fix
+from wizard.tender.fitting.fit_design import DesignFitter, apply_fix
 
 pytestmark = pytest.mark.slow
 

@@ -15,13 +15,13 @@ from tests.support.requirement_lists import read_requirements
 from wizard.model.inputs.project import Project
 from wizard.model.inputs.tender import Answer
 from wizard.persistence.languages import language
-from wizard.tender.answered_list import fill_requirement_list
-from wizard.tender.answers import (
+from wizard.tender.answering.answers import (
     answer_requirements,
     check_exclusion_criteria,
     describe_answer_status,
     set_bidder_answer,
 )
+from wizard.tender.bid.answered_list import fill_requirement_list
 
 OFFER = sample.offer()
 CERTIFICATION_REQUIREMENT = "Der Bieter ist nach ISO 27001 zertifiziert"

@@ -9,9 +9,9 @@ from tests.support.deals import deal_of, vm_groups
 from tests.support.property_runs import EXAMPLES_OVERRIDE
 from wizard.model.inputs.tender import Requirement
 from wizard.model.values.units import GIB
-from wizard.tender.answers import propose_answer
-from wizard.tender.items import bid_facts
-from wizard.tender.tasks import answer_tasks
+from wizard.tender.answering.answers import propose_answer
+from wizard.tender.answering.items import bid_facts
+from wizard.tender.bid.tasks import answer_tasks
 
 pytestmark = pytest.mark.slow
 

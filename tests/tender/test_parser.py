@@ -21,7 +21,7 @@ from wizard.model.results.bill import PortSet
 from wizard.model.results.design import Design, Traffic
 from wizard.model.values.text import Text
 from wizard.model.values.units import GIB
-from wizard.tender.answers import propose_answer
+from wizard.tender.answering.answers import propose_answer
 
 TRAFFIC = Traffic(400 * GIB, "guests", 25, 8, Text("its copies are made again"))
 PROOFS = collect_proofs(sample.offer(chosen=replace(sample.design(), traffic=TRAFFIC)))

@@ -9,7 +9,7 @@ import pytest
 
 from tests.support.tender.answers import answer, proofs, read_rows
 from wizard.model.inputs.tender import Requirement
-from wizard.tender.answers import propose_answer
+from wizard.tender.answering.answers import propose_answer
 
 ROWS = read_rows("qualified_requirements.csv")
 

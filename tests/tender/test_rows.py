@@ -4,7 +4,7 @@ import pytest
 
 from tests.support.documents import sample
 from tests.support.requirement_lists import read_requirements
-from wizard.tender.answers import answer_requirements, set_bidder_answer
+from wizard.tender.answering.answers import answer_requirements, set_bidder_answer
 
 OFFER = sample.offer()
 

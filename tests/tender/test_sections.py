@@ -18,16 +18,16 @@ from tests.support.tender.answers import PROJECT, proofs, read_rows
 from tests.support.tender.verdicts import verdict, verdicts
 from wizard.cli import main
 from wizard.documents.proofs.collect import collect_proofs
-from wizard.flow.offer.position_edits import change_terms
 from wizard.flow.offers import make_offer
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.inputs.answers import with_answers
 from wizard.model.inputs.revisions import revision_with_kept_hardware
 from wizard.model.inputs.tender import Requirement, SectionMachine
+from wizard.offer.items.position_edits import change_terms
 from wizard.persistence.projects import read_project, write_project
-from wizard.tender.answers import answer_requirements, propose_answer
-from wizard.tender.fit_design import DesignFitter
-from wizard.tender.sections import choose_machine, find_sections
+from wizard.tender.answering.answers import answer_requirements, propose_answer
+from wizard.tender.answering.sections import choose_machine, find_sections
+from wizard.tender.fitting.fit_design import DesignFitter
 
 
 def verdict_under(headings: str, text: str, machine: SectionMachine | None = None) -> str:

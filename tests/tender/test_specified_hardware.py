@@ -14,9 +14,8 @@ from tests.support.tender.answers import PROJECT
 from tests.support.tender.fitting import EMPTY, PRESCRIBED, offer_of, write_list
 from tests.support.tutorial import load_prices
 from wizard.cli import main
-from wizard.documents.offer.key_facts import key_facts
+from wizard.documents.offer.summary.key_facts import key_facts
 from wizard.documents.proofs.collect import collect_proofs
-from wizard.flow.project.given_hardware import FIRST_HARDWARE, with_stated_standard
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.inputs.answers import with_answer, with_answers
 from wizard.model.inputs.project import Project
@@ -26,15 +25,16 @@ from wizard.model.results.capacity_summary import backup_row
 from wizard.model.values.text import ENGLISH
 from wizard.persistence.catalogues import read_catalogue
 from wizard.persistence.projects import write_project
-from wizard.tender.advice_text import describe_fix
-from wizard.tender.answers import answer_requirements, confirm_answers, set_bidder_answer
-from wizard.tender.citing import with_status
-from wizard.tender.confirmation import design_digest, record_figures
-from wizard.tender.fact_card import brief_fact, usual_facts
-from wizard.tender.fit_design import DesignFitter, DesignFix, apply_fix
-from wizard.tender.products import propose_products
-from wizard.tender.row_states import describe_offered, row_state
-from wizard.tender.unconfirmed import describe_unconfirmed
+from wizard.project.given_hardware import FIRST_HARDWARE, with_stated_standard
+from wizard.tender.answering.answers import answer_requirements, confirm_answers, set_bidder_answer
+from wizard.tender.answering.citing import with_status
+from wizard.tender.answering.confirmation import design_digest, record_figures
+from wizard.tender.answering.fact_card import brief_fact, usual_facts
+from wizard.tender.answering.row_states import describe_offered, row_state
+from wizard.tender.answering.unconfirmed import describe_unconfirmed
+from wizard.tender.bid.products import propose_products
+from wizard.tender.fitting.advice_text import describe_fix
+from wizard.tender.fitting.fit_design import DesignFitter, DesignFix, apply_fix
 
 pytestmark = pytest.mark.slow
 SPECIFIED = with_answers(with_stated_standard(EMPTY), FIRST_HARDWARE)

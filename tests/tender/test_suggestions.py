@@ -5,9 +5,9 @@ import pytest
 from tests.support.engine.projects import make_project
 from wizard.model.inputs.tender import Answer, EarlierAnswer, Requirement
 from wizard.persistence import tender_history
-from wizard.tender.answers import set_bidder_answer
+from wizard.tender.answering.answers import set_bidder_answer
+from wizard.tender.answering.suggestions import AnswerSuggester
 from wizard.tender.service import TenderService
-from wizard.tender.suggestions import AnswerSuggester
 
 SERVICE = TenderService(size=None)
 

@@ -15,14 +15,14 @@ from tests.support.days import DAY
 from tests.support.requirement_lists import read_requirements
 from tests.support.tender.bids import PROJECT, ROWS, SIZER, full_offer, sizer_with_firm_prices, write_buyer_workbook
 from wizard.documents.proofs.collect import collect_proofs
-from wizard.flow.export.preparing import build_full_offer
 from wizard.model.inputs.tender import Requirement, TenderAnswer
 from wizard.model.values.faults import FileFault
 from wizard.model.values.text import ENGLISH
 from wizard.persistence.languages import language
 from wizard.persistence.projects import read_project, write_project
-from wizard.tender.answers import answer_requirements, propose_answer, set_bidder_answer
-from wizard.tender.bid_files import build_bid_bundle, write_bid_bundle
+from wizard.sending.preparing import build_full_offer
+from wizard.tender.answering.answers import answer_requirements, propose_answer, set_bidder_answer
+from wizard.tender.bid.bid_files import build_bid_bundle, write_bid_bundle
 from wizard.tender.buyer_files.csv_writer import fill_csv
 from wizard.tender.buyer_files.workbook_writer import fill_workbook
 
@@ -231,7 +231,7 @@ def test_list_without_a_criterion_class_blocks_the_release(tmp_path):
 
 def build_firm_price_bid(path, columns=None, tender=()):
     """Return a bid bundle based on firm prices."""
-    from wizard.flow.offer.position_edits import change_terms
+    from wizard.offer.items.position_edits import change_terms
 
     project = change_terms(PROJECT, vendor="Bieter GmbH", binding_until=date(2027, 2, 28))
     project = project.model_copy(update={"tender": tender})

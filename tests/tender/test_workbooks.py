@@ -10,7 +10,7 @@ import pytest
 import xlsxwriter
 
 from tests.support.days import DAY
-from tests.support.importers.books import write_workbook
+from tests.support.inventory.books import write_workbook
 from tests.support.requirement_lists import read_requirements
 from tests.support.tender.answers import PROJECT, proofs
 from tests.support.tender.verdicts import verdicts
@@ -20,9 +20,9 @@ from wizard.model.inputs.tender import TenderAnswer
 from wizard.model.values.faults import FileFault
 from wizard.model.values.text import ENGLISH
 from wizard.persistence.projects import read_project, write_project
-from wizard.tender.answered_list import fill_requirement_list
-from wizard.tender.answers import propose_answer, set_bidder_answer
-from wizard.tender.confirmation import record_hardware
+from wizard.tender.answering.answers import propose_answer, set_bidder_answer
+from wizard.tender.answering.confirmation import record_hardware
+from wizard.tender.bid.answered_list import fill_requirement_list
 from wizard.tender.service import TenderService
 
 pytestmark = pytest.mark.slow

@@ -21,10 +21,10 @@ from tests.support.ui.at_offer import EXAMPLE
 from tests.support.ui.fakes import Answers, services
 from tests.support.ui.person import Person
 from wizard import app, process
-from wizard.flow.guided.steps import StepId
-from wizard.flow.offer.position_edits import change_terms
+from wizard.flow.steps import StepId
 from wizard.model.values.exchange import DEFAULTS_CURRENCY
 from wizard.model.values.text import ENGLISH
+from wizard.offer.items.position_edits import change_terms
 from wizard.persistence.projects import read_project
 from wizard.ui.shell.window import MainWindow
 from wizard.ui.state.services import Services

@@ -23,7 +23,7 @@ from tests.support.ui.look import find_visual_defects
 from tests.support.ui.person import Person
 from tests.support.ui.tool_scenes import show_tool_states
 from tests.support.ui.window_scenes import show_standby_dialog, show_step_views
-from wizard.flow.guided.steps import StepId, shown_steps
+from wizard.flow.steps import StepId, shown_steps
 from wizard.model.imported.inventory import Inventory
 from wizard.model.inputs.answers import with_answer
 

@@ -22,8 +22,8 @@ from tests.support.ui.offer_page import item_cells
 from tests.support.ui.person import Person
 from wizard.app import build_services
 from wizard.cli import main
-from wizard.documents.formatting import Formatter
-from wizard.flow.guided.steps import StepId
+from wizard.documents.wording.formatting import Formatter
+from wizard.flow.steps import StepId
 from wizard.model.labels.names import TOPOLOGY_LABELS
 from wizard.model.results.loads import Load
 from wizard.model.values.text import ENGLISH

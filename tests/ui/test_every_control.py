@@ -9,16 +9,16 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QAbstractButton, QApplication, QComboBox, QDialog, QMenu
 from shiboken6 import isValid
 
-from tests.support.importers.imported_projects import draft_project
-from tests.support.importers.small_estate import estate
+from tests.support.inventory.imported_projects import draft_project
+from tests.support.inventory.small_estate import estate
 from tests.support.ui.at_offer import EXAMPLE
 from tests.support.ui.waiting import wait_while
-from wizard.flow.guided.steps import WIZARD_STEPS, StepId, shown_steps
-from wizard.flow.offer.position_edits import change_terms
-from wizard.flow.project.answers import remove_sites
+from wizard.flow.steps import WIZARD_STEPS, StepId, shown_steps
 from wizard.model.inputs.answers import with_answer
 from wizard.model.values.text import Text
+from wizard.offer.items.position_edits import change_terms
 from wizard.persistence.projects import read_project
+from wizard.project.answers import remove_sites
 from wizard.ui.runtime.worker import Worker
 
 MAX_LIST_ENTRIES = 4

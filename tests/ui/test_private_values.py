@@ -32,9 +32,9 @@ from wizard import api, app
 from wizard.documents.offer.editions import DOCUMENT_TITLES
 from wizard.documents.pdf.attachment import embedded_project, has_project
 from wizard.flow.export_options import kinds_of_document
-from wizard.flow.offer.position_edits import change_terms
 from wizard.flow.quoting import write_files
 from wizard.model.values.text import ENGLISH
+from wizard.offer.items.position_edits import change_terms
 from wizard.persistence.catalogues import write_catalogue
 from wizard.persistence.projects import project_text
 from wizard.persistence.settings import Settings, write_settings

@@ -22,10 +22,10 @@ from tests.support.deals import deal_of
 from tests.support.heavy_tools import need_screen_reader
 from tests.support.paths import DEALS, SUPPORT
 from tests.support.ui.person import Person
-from wizard.flow.guided.steps import StepId
+from wizard.flow.steps import StepId
 from wizard.model.values.text import Text
+from wizard.ui.availability.row import Figures
 from wizard.ui.models.records import RecordColumn
-from wizard.ui.protection.row import Figures
 from wizard.ui.text import screen_reader
 from wizard.ui.widgets.scroll import ScrollArea, ScrollPage
 from wizard.ui.widgets.tables import table_view

@@ -11,14 +11,14 @@ import pytest
 from PySide6.QtWidgets import QPushButton
 
 from tests.support.days import DAY
-from tests.support.importers.books import VINFO_HEADER, guest_row, write_workbook
+from tests.support.inventory.books import VINFO_HEADER, guest_row, write_workbook
 from tests.support.ui import fakes
 from tests.support.ui.dropping import drop_files
-from tests.support.ui.guided import choose_level, enter_server_count
 from tests.support.ui.person import Person
+from tests.support.ui.self_assessment import choose_level, enter_server_count
 from wizard.app import build_services
 from wizard.cli import main
-from wizard.flow.guided.steps import StepId
+from wizard.flow.steps import StepId
 from wizard.model.parts.topology import Topology
 from wizard.model.values.units import GIB
 from wizard.persistence.projects import read_project, write_project

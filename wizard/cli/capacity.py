@@ -13,7 +13,7 @@ from wizard.model.values.text import Language, Text
 from wizard.persistence.languages import LANGUAGES, language
 
 if TYPE_CHECKING:
-    from wizard.flow.capacity_calculator import Redundancy, StorageHardware
+    from wizard.choices.configurator.capacity_calculator import Redundancy, StorageHardware
     from wizard.model.results.layout import CephCapacity, CephLayout, ZfsCapacity, ZfsLayout
     from wizard.model.values.faults import InputFault
 
@@ -45,7 +45,7 @@ def _add_parser(commands: Any, _add_common: AddCommonArguments) -> None:
 
 
 def _run(options: argparse.Namespace) -> int:
-    from wizard.flow.layout_capacity import layout_capacity
+    from wizard.choices.configurator.layout_capacity import layout_capacity
 
     locale = language(options.language)
     layout = _read_layout(options)
@@ -65,7 +65,7 @@ def _read_layout(options: argparse.Namespace) -> CephLayout | ZfsLayout:
         raise _flag_fault(given[0], Text("use either a layout file or flags"))
     if options.layout is not None:
         return read_layout(options.layout)
-    from wizard.flow.capacity_calculator import hardware_layout
+    from wizard.choices.configurator.capacity_calculator import hardware_layout
     from wizard.persistence.catalogues import bundled_catalogue
 
     return hardware_layout(_read_hardware(options), bundled_catalogue().drives)
@@ -78,7 +78,7 @@ def _flag_fault(name: str, problem: Text) -> InputFault:
 
 
 def _read_hardware(options: argparse.Namespace) -> StorageHardware:
-    from wizard.flow.capacity_calculator import DRIVE_SIZE_HINT, StorageHardware, is_drive_size
+    from wizard.choices.configurator.capacity_calculator import DRIVE_SIZE_HINT, StorageHardware, is_drive_size
     from wizard.model.parts.configuration import MAX_NODES
     from wizard.model.values.units import parse_size_input
 
@@ -108,7 +108,7 @@ def _whole_number(text: str, lowest: int, highest: int) -> int | None:
 
 
 def _read_redundancy(options: argparse.Namespace) -> Redundancy:
-    from wizard.flow.capacity_calculator import REDUNDANCIES
+    from wizard.choices.configurator.capacity_calculator import REDUNDANCIES
     from wizard.model.results.layout import ErasurePool, ReplicatedPool
 
     if len(given := [name for name in _REDUNDANCY_FLAGS if getattr(options, name) is not None]) > 1:
@@ -133,9 +133,9 @@ def capacity_lines(
     layout: CephLayout | ZfsLayout, capacity: CephCapacity | ZfsCapacity, locale: Language
 ) -> Iterator[str]:
     """Yield the steps from raw to usable capacity, what limits it, and the findings."""
+    from wizard.choices.configurator.layout_capacity import layout_table
     from wizard.cli.report import finding_line
     from wizard.cli.sizing_lines import table_lines
-    from wizard.flow.layout_capacity import layout_table
 
     yield Text("{usable:size} usable of {raw:size} raw", usable=capacity.usable_bytes, raw=capacity.raw_bytes).render(
         locale

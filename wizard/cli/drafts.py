@@ -27,7 +27,7 @@ class Draft(NamedTuple):
 
     def file_with(self, edited: Project) -> ProjectFile:
         """Return what to save after an edit that keeps the hardware. It leaves the question open."""
-        from wizard.flow.project.stored_hardware import with_hardware_of
+        from wizard.project.stored_hardware import with_hardware_of
 
         project = edited if self.unanswered is None else with_hardware_of(self.unanswered, edited)
         return ProjectFile(project, self.shown)

@@ -6,10 +6,13 @@ import argparse
 from collections.abc import Iterator
 from typing import Final
 
-from wizard.flow.configurator.keeping import after_commercial_edit
-from wizard.flow.offer.confirmation import confirm_prices, price_question
-from wizard.flow.offer.list_prices import keep_typed_prices
-from wizard.flow.offer.open_points import (
+from wizard.choices.configurator.keeping import after_commercial_edit
+from wizard.choices.design.price_gaps import undecided_price_gap
+from wizard.model.inputs.project import Project
+from wizard.model.results.change_pricing import SizeFunction
+from wizard.model.sales.offer import Offer
+from wizard.model.values.text import Language, Text
+from wizard.offer.checks.open_points import (
     OpenPoint,
     Question,
     cheaper_parts_point,
@@ -17,12 +20,9 @@ from wizard.flow.offer.open_points import (
     with_link_upgrade_accepted,
     with_servers_confirmed,
 )
-from wizard.flow.offer.subscription_list import has_ended_subscriptions, subscription_warnings
-from wizard.flow.scenarios.price_gaps import undecided_price_gap
-from wizard.model.inputs.project import Project
-from wizard.model.results.change_pricing import SizeFunction
-from wizard.model.sales.offer import Offer
-from wizard.model.values.text import Language, Text
+from wizard.offer.editing.confirmation import confirm_prices, price_question
+from wizard.offer.items.list_prices import keep_typed_prices
+from wizard.offer.items.subscription_list import has_ended_subscriptions, subscription_warnings
 
 _HINTS: Final[dict[Question, Text]] = {
     "prices": Text("If these prices hold, add --accept prices."),

@@ -62,7 +62,7 @@ def _add_handover_parser(commands: Any, add_common: AddCommonArguments) -> None:
 
 def _run_handover(options: argparse.Namespace) -> int:
     from wizard.cli.drafts import Draft, continued_draft
-    from wizard.flow.project.opening import open_project_file
+    from wizard.flow.opening import open_project_file
     from wizard.flow.sizing import bundled_sizer
     from wizard.handover.writing import handover_warnings, write_handover
     from wizard.model.values.faults import InputFault, sanitise_line
@@ -90,7 +90,7 @@ def _run_handover(options: argparse.Namespace) -> int:
 
 def _plan_with_overrides(draft: Draft, sizer: Sizer, options: argparse.Namespace, locale: Language) -> HandoverPlan:
     """Return the plan with the ``--set`` overrides applied, and save them if there are no conflicts."""
-    from wizard.flow.installation.plan import with_handover_override
+    from wizard.handover.installation.plan import with_handover_override
     from wizard.handover.sold_design import find_sold_offer
     from wizard.model.values.faults import InputFault, with_fault_source
     from wizard.persistence.projects import read_project, write_project

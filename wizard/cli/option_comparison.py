@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from datetime import date
 
-from wizard.flow.results.comparison import compare_options, has_comparison
+from wizard.choices.results.comparison import compare_options, has_comparison
 from wizard.flow.sizing import Sizer
 from wizard.model.inputs.project import Project
 from wizard.model.values.text import Language
@@ -16,8 +16,8 @@ def comparison_lines(project: Project, sizer: Sizer, on: date, language: Languag
     if not has_comparison(project):
         return
     # Imported here, because the document modules are slow to load.
-    from wizard.documents.formatting import Formatter
-    from wizard.documents.offer.option_comparison import COMPARISON_TITLE, column_titles, format_value
+    from wizard.documents.offer.comparisons.option_comparison import COMPARISON_TITLE, column_titles, format_value
+    from wizard.documents.wording.formatting import Formatter
 
     comparison = compare_options(project, sizer.size, on)
     formatter = Formatter(language, comparison.currency, whole_estimates=True)

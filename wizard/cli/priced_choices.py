@@ -7,13 +7,13 @@ from dataclasses import dataclass, field, replace
 from decimal import Decimal
 from typing import TYPE_CHECKING
 
-from wizard.flow.results.outcome import budget_gap, budget_shortfall, describe_misses
+from wizard.flow.outcome import budget_gap, budget_shortfall, describe_misses
 from wizard.flow.sizing import Sizer
 from wizard.model.results.change_pricing import ChangePricer, PricedChange, feasible_design
 from wizard.model.values.text import Text
 
 if TYPE_CHECKING:
-    from wizard.flow.results.verdict import UpgradeOption
+    from wizard.choices.current_setup.verdict import UpgradeOption
 
 
 @dataclass(frozen=True, slots=True)
@@ -43,19 +43,19 @@ def price_ways_out(pricer: ChangePricer) -> PricedChoices:
     if budget_shortfall(assessment) is not None:
         choices = _price_cheapest(pricer)
     if any(describe_misses(assessment)):
-        from wizard.flow.scenarios.budget_ways import describe_ways_out
+        from wizard.choices.budget.budget_ways import describe_ways_out
 
         choices = replace(choices, ways_out=describe_ways_out(pricer))
     if assessment.configured is not None or project.offer.server_prices:
-        from wizard.flow.scenarios.budget_ways import describe_new_design
+        from wizard.choices.budget.budget_ways import describe_new_design
 
         choices = replace(choices, new_design=describe_new_design(pricer))
     return choices
 
 
 def _price_cheapest(pricer: ChangePricer) -> PricedChoices:
+    from wizard.choices.alternatives.budget_range import find_range
     from wizard.cli.flag_hints import describe_cheapest
-    from wizard.flow.scenarios.budget_range import find_range
 
     totals = find_range(pricer)
     if totals is None or budget_gap(pricer.assessment, totals.cheapest_net) is None:
@@ -74,8 +74,8 @@ def price_choices(pricer: ChangePricer, sizer: Sizer, *, brief: bool = False) ->
 
         choices = replace(choices, flags=saving_flags(pricer))
     if project.existing.servers or project.existing.datastores or project.existing.storage:
+        from wizard.choices.current_setup.way_prices import find_cheaper_ways
         from wizard.cli.field_values import set_flags
-        from wizard.flow.today.way_prices import find_cheaper_ways
 
         ways = find_cheaper_ways(project, assessment, pricer.size, pricer.on)
         flags = {way.title: set_flags(project, way.apply(project)) for way in ways}
@@ -83,8 +83,8 @@ def price_choices(pricer: ChangePricer, sizer: Sizer, *, brief: bool = False) ->
     if brief:
         return choices
 
-    from wizard.flow.scenarios.topology_prices import topology_prices
-    from wizard.flow.today.upgrade_prices import price_upgrade_options
+    from wizard.choices.alternatives.topology_prices import topology_prices
+    from wizard.choices.current_setup.upgrade_prices import price_upgrade_options
 
     topologies = {change.key: change for change in topology_prices(pricer, sizer)}
     upgrades = [(option, change.total_net) for option, change in price_upgrade_options(pricer)]
@@ -93,9 +93,9 @@ def price_choices(pricer: ChangePricer, sizer: Sizer, *, brief: bool = False) ->
 
 def describe_restart(pricer: ChangePricer) -> Text | None:
     """Return what the automatic restart would add to the total of a cluster without HA."""
-    from wizard.flow.scenarios.failure_levels import is_cluster_without_restart
-    from wizard.flow.scenarios.remedies import find_remedies
-    from wizard.flow.scenarios.remedy_table import REMEDY_RULES
+    from wizard.choices.availability.failure_levels import is_cluster_without_restart
+    from wizard.choices.fixes.remedies import find_remedies
+    from wizard.choices.fixes.remedy_table import REMEDY_RULES
     from wizard.model.sales.offer import default_solution
 
     design = feasible_design(pricer.assessment)

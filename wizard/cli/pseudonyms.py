@@ -29,13 +29,13 @@ def _add_names_parser(commands: Any, _add_common: AddCommonArguments) -> None:
 
 
 def _run_names(options: argparse.Namespace) -> int:
-    from wizard.flow.project.opening import open_project
-    from wizard.flow.project.pseudonyms import pseudonymise_project, restore_names
+    from wizard.flow.opening import open_project
     from wizard.model.values.faults import InputFault
     from wizard.model.values.text import Text
     from wizard.persistence.projects import write_project
     from wizard.persistence.pseudonyms import read_pseudonym_key, write_pseudonym_key
     from wizard.persistence.versions import write_with_backup
+    from wizard.sending.pseudonyms import pseudonymise_project, restore_names
 
     paths = [path.absolute() for path in (options.project, options.out, options.key)]
     if len(set(paths)) < len(paths):

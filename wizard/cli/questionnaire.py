@@ -29,12 +29,12 @@ def _add_parser(commands: Any, add_common: AddCommonArguments) -> None:
 
 def _run(options: argparse.Namespace) -> int:
     from wizard.flow.export_options import Order
-    from wizard.flow.questionnaire.blank import write_questionnaire
     from wizard.flow.quoting import brand_of
     from wizard.flow.sizing import bundled_sizer
     from wizard.model.values.faults import InputFault
     from wizard.model.values.text import Text
     from wizard.persistence.languages import language
+    from wizard.self_assessment.questionnaire.blank import write_questionnaire
 
     if options.out.suffix.casefold() != ".xlsx":
         raise InputFault(Text("--out: the name must end in .xlsx"))
@@ -48,9 +48,9 @@ def _run(options: argparse.Namespace) -> int:
 
 def answer_lines(project: Project, language: Language) -> Iterator[str]:
     """Yield what the window shows under Open questions."""
-    from wizard.flow.questionnaire.open_answers import describe_origin, open_notes, other_notes
     from wizard.model.values.faults import sanitise_line
     from wizard.model.values.text import Text
+    from wizard.self_assessment.questionnaire.open_answers import describe_origin, open_notes, other_notes
 
     if (origin := describe_origin(project)) is not None:
         yield sanitise_line(origin.render(language))

@@ -5,11 +5,11 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
+from wizard.choices.current_setup import verdict
 from wizard.cli.priced_choices import PricedChoices
 from wizard.cli.sizing_lines import sizing_lines
 from wizard.cli.summary import build_summary, describe_flags, describe_offer_total, finding_label
-from wizard.flow.results import verdict
-from wizard.flow.results.outcome import topology_verdict
+from wizard.flow.outcome import topology_verdict
 from wizard.model.imported.measured import total_measured_use
 from wizard.model.inputs.project import Project
 from wizard.model.inputs.standard import STANDARD_LABELS
@@ -296,7 +296,7 @@ def _topology_line(
 
 def inventory_lines(inventory: Inventory, stored: StoredInventory, language: Language) -> Iterator[str]:
     """Yield an import's totals, its excluded entries and its audit log."""
-    from wizard.flow.inventory.migration_obstacles import migration_summary
+    from wizard.inventory.migration_obstacles import migration_summary
 
     totals = inventory.totals
     excluded = inventory.excluded

@@ -7,8 +7,8 @@ from collections.abc import Mapping
 from wizard.model.inputs.tender import SHEET_SEPARATOR
 from wizard.model.values.faults import FileFault
 from wizard.model.values.text import Text
-from wizard.tender.importer.schedule_columns import find_heading
 from wizard.tender.opening import missing_schedule_fault
+from wizard.tender.reading.schedule_columns import find_heading
 from wizard.tender.schedule.form import ScheduleForm
 
 

@@ -19,23 +19,16 @@ from wizard.model.values.faults import InputFault
 from wizard.model.values.text import Language, Text
 from wizard.persistence.projects import write_project
 from wizard.persistence.versions import file_version
-from wizard.tender.advice_text import describe_fix, describe_miss, describe_question
-from wizard.tender.answers import (
+from wizard.tender.answering.answers import (
     change_bidder_answer,
     confirm_answers,
     copy_shown_figures,
     describe_proposed_column,
 )
-from wizard.tender.citing import toggle_fact
-from wizard.tender.confirmation import needs_hardware
-from wizard.tender.fit_design import DesignFitter, apply_fix
-from wizard.tender.items import describe_item_question, own_item_key
-from wizard.tender.listed_vms import VmSheets, ask_for_vms
-from wizard.tender.marks import choose_mark_class, mark_questions, normalise_mark, open_mark_questions
-from wizard.tender.parsing.items import requested_items
-from wizard.tender.parsing.rows import parse_requirement_row
-from wizard.tender.schedule.choices import change_choices, with_items_of
-from wizard.tender.sections import (
+from wizard.tender.answering.citing import toggle_fact
+from wizard.tender.answering.confirmation import needs_hardware
+from wizard.tender.answering.items import describe_item_question, own_item_key
+from wizard.tender.answering.sections import (
     MACHINE_LABELS,
     UnclearSection,
     choose_machine,
@@ -43,6 +36,13 @@ from wizard.tender.sections import (
     describe_section,
     find_sections,
 )
+from wizard.tender.fitting.advice_text import describe_fix, describe_miss, describe_question
+from wizard.tender.fitting.fit_design import DesignFitter, apply_fix
+from wizard.tender.listed_vms import VmSheets, ask_for_vms
+from wizard.tender.parsing.items import requested_items
+from wizard.tender.parsing.rows import parse_requirement_row
+from wizard.tender.reading.marks import choose_mark_class, mark_questions, normalise_mark, open_mark_questions
+from wizard.tender.schedule.choices import change_choices, with_items_of
 from wizard.tender.service import BidDraft, OpenedRequirementList, TenderService, usual_particulars, with_answers_of
 
 _ALL: Final = "all"

@@ -9,8 +9,8 @@ from zipfile import ZIP_DEFLATED, ZipFile, ZipInfo
 
 from PIL import Image
 
-from wizard.documents.formatting import truncate_line
 from wizard.documents.offer.branding import BrandStyle
+from wizard.documents.wording.formatting import truncate_line
 from wizard.documents.xml_characters import sanitise_xml_text
 from wizard.model.values.text import Language
 

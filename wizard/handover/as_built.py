@@ -11,7 +11,7 @@ from pathlib import Path
 from wizard.flow.sizing import Sizer
 from wizard.handover.as_built_checks import compare_cluster, node_for_status
 from wizard.handover.sold_design import find_sold_offer
-from wizard.importers.read_inventory import import_files
+from wizard.inventory.read_inventory import import_files
 from wizard.model.delivery.as_built import RESOURCES_COMMAND, AsBuiltReport
 from wizard.model.delivery.handover import cluster_instances
 from wizard.model.imported.cluster_report import Cluster

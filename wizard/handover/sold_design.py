@@ -7,10 +7,9 @@ from dataclasses import dataclass, replace
 from datetime import date
 
 from wizard.engine.revisions.positions import sold_parts
-from wizard.flow.installation.plan import build_handover_plan
-from wizard.flow.offer.sent_sizes import describe_sent_sizes
 from wizard.flow.offers import make_offer
 from wizard.flow.sizing import Sizer
+from wizard.handover.installation.plan import build_handover_plan
 from wizard.model.delivery.as_built import DeliveredItem
 from wizard.model.delivery.handover import HandoverPlan
 from wizard.model.inputs.project import Project, Revision
@@ -20,6 +19,7 @@ from wizard.model.results.line_keys import line_keys
 from wizard.model.sales.offer import Offer
 from wizard.model.values.faults import InputFault
 from wizard.model.values.text import Text
+from wizard.offer.checks.sent_sizes import describe_sent_sizes
 from wizard.persistence.catalogues import bundled_catalogue
 
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from pathlib import Path
 
-from wizard.flow.installation.current_vms import unplaced_warnings
+from wizard.handover.installation.current_vms import unplaced_warnings
 from wizard.model.delivery.handover import HandoverPlan
 from wizard.model.sales.offer import Offer
 from wizard.model.values.faults import InputFault, sanitise_line

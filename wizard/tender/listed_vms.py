@@ -7,8 +7,8 @@ from collections.abc import Iterable
 from pathlib import Path
 from typing import Final, NamedTuple
 
-from wizard.flow.inventory.importing import read_inventory
-from wizard.flow.inventory.machine_lists import read_machine_list
+from wizard.inventory.importing import read_inventory
+from wizard.inventory.machine_lists import read_machine_list
 from wizard.model.inputs.tender import Requirement, RequirementList
 from wizard.model.values.faults import FileFault
 from wizard.model.values.text import ENGLISH, Text

@@ -6,11 +6,11 @@ from collections.abc import Mapping
 from dataclasses import replace
 from pathlib import Path
 
-from wizard.importers.files.tables import RawTable
 from wizard.model.inputs.tender import RequirementList
 from wizard.model.values.faults import FileFault
 from wizard.model.values.text import Text
-from wizard.tender.importer.read import file_sheets
+from wizard.tables.files.tables import RawTable
+from wizard.tender.reading.read import file_sheets
 from wizard.tender.schedule.form import ScheduleForm
 from wizard.tender.schedule.reader import read_schedule
 

@@ -22,7 +22,7 @@ if TYPE_CHECKING:
     from wizard.model.results.change_pricing import SizeFunction
     from wizard.model.sales.offer import Offer
     from wizard.model.values.text import Language
-    from wizard.tender.bid_files import BidBundle
+    from wizard.tender.bid.bid_files import BidBundle
     from wizard.tender.listed_vms import VmSheets
     from wizard.tender.schedule.form import ScheduleForm
     from wizard.tender.schedule.use import Unconfirmed
@@ -99,7 +99,7 @@ class BidDraft:
 
     def answers(self, project: Project) -> tuple[Answer, ...]:
         """Return the proposed answers, replaced by the bidder's own where a project has any."""
-        from wizard.tender.answers import apply_bidder_answers
+        from wizard.tender.answering.answers import apply_bidder_answers
 
         lacks_backup = self.offer.design.lacks_backup
         return apply_bidder_answers(self.proposed, project, self.proofs, self.hardware, lacks_backup=lacks_backup)
@@ -145,9 +145,9 @@ class TenderService:
             If it cannot be read.
         """
         from wizard.persistence.tender_history import is_pasted_list
-        from wizard.tender.importer.read import file_sheets, open_requirements
         from wizard.tender.listed_vms import find_vm_sheets
         from wizard.tender.opening import with_schedule
+        from wizard.tender.reading.read import file_sheets, open_requirements
 
         chosen = chosen or {}
         sheets = file_sheets(path)
@@ -193,10 +193,10 @@ class TenderService:
         InputFault
             If it is too large or holds no requirements.
         """
-        from wizard.importers.files import limits
         from wizard.model.values.faults import InputFault
         from wizard.model.values.text import Text
         from wizard.persistence.tender_history import store_pasted_list
+        from wizard.tables.files import limits
 
         if not text.strip():
             raise InputFault(Text("The clipboard holds no text. Copy the requirements first."))
@@ -239,12 +239,12 @@ class TenderService:
         InputFault
             If there is no design to offer.
         """
-        from wizard.flow.offer.position_edits import change_terms
+        from wizard.flow.drill import offer_with_drill_results
         from wizard.flow.offers import make_offer
-        from wizard.flow.results.drill import offer_with_drill_results
-        from wizard.tender.answers import propose_answers
-        from wizard.tender.confirmation import design_digest
-        from wizard.tender.items import bid_facts
+        from wizard.offer.items.position_edits import change_terms
+        from wizard.tender.answering.answers import propose_answers
+        from wizard.tender.answering.confirmation import design_digest
+        from wizard.tender.answering.items import bid_facts
 
         bid = change_terms(project, mode="tender")
         usual = usual_particulars(project.customer.language, self._with_branding(order))
@@ -257,7 +257,7 @@ class TenderService:
     def refresh_answers(self, project: Project, draft: BidDraft) -> tuple[Answer, ...]:
         """Return the answers after the bidder has edited one; the draft of another design proves nothing."""
         from wizard.model.inputs.tender import Answer
-        from wizard.tender.answers import apply_bidder_answers
+        from wizard.tender.answering.answers import apply_bidder_answers
 
         if not draft.is_current(project):
             return apply_bidder_answers([Answer(answer.requirement, None) for answer in draft.proposed], project)
@@ -296,7 +296,7 @@ class TenderService:
         from wizard.model.inputs.tender import EarlierAnswer
         from wizard.persistence.faults import SaveFault
         from wizard.persistence.tender_history import add_to_answer_history
-        from wizard.tender.feature_statements import STATEMENT_KEY_PREFIX
+        from wizard.tender.answering.feature_statements import STATEMENT_KEY_PREFIX
 
         source = (project.customer.name or project.title or "–")[:200]
         answers = []
@@ -335,7 +335,7 @@ class TenderService:
     ) -> BidBundle:
         """Build the bid and its documents, in the branding and the further formats of ``order``."""
         from wizard.flow.quoting import brand_of
-        from wizard.tender.bid_files import build_bid_bundle
+        from wizard.tender.bid.bid_files import build_bid_bundle
         from wizard.tender.schedule.use import ScheduleSource
 
         order = self._with_branding(order)
@@ -358,8 +358,8 @@ class TenderService:
     def write_bundle(
         self, bundle: BidBundle, folder: Path, language: Language, *, draft: bool, is_final: bool = True
     ) -> tuple[Path, ...]:
-        """Write the files of a bid; see :func:`wizard.tender.bid_files.write_bid_bundle`."""
-        from wizard.tender.bid_files import write_bid_bundle
+        """Write the files of a bid; see :func:`wizard.tender.bid.bid_files.write_bid_bundle`."""
+        from wizard.tender.bid.bid_files import write_bid_bundle
 
         return write_bid_bundle(bundle, folder, language, draft=draft, is_final=is_final)
 

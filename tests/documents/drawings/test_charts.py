@@ -13,7 +13,7 @@ from tests.support.documents import sample
 from tests.support.documents.blocks import blocks_by_heading, with_plain_spaces
 from tests.support.documents.item_kinds import COSTS, TERMS
 from tests.support.documents.scenes import FORMATTER, assert_valid_layout
-from tests.support.flow.single_part import binding_project_with, build_single_part_offer
+from tests.support.offers.single_part import binding_project_with, build_single_part_offer
 from wizard.documents import fonts
 from wizard.documents.blocks import Paragraph, Table
 from wizard.documents.drawings.charts import GrowthSeries, cost_breakdown_scene, growth_scene

@@ -19,7 +19,7 @@ from wizard.documents.drawings.rack import (
 )
 from wizard.documents.drawings.scene import Label, Line, Rect
 from wizard.documents.drawings.system.canvas import QUIET, Canvas
-from wizard.documents.formatting import Formatter
+from wizard.documents.wording.formatting import Formatter
 from wizard.model.results.cabling import CableRun, PortEnd
 from wizard.model.values.text import Text
 from wizard.persistence.languages import language

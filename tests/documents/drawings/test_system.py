@@ -17,9 +17,9 @@ from wizard.documents import fonts
 from wizard.documents.drawings.scene import Label, Line, Rect
 from wizard.documents.drawings.system.backup import ADD_COPY_KEY
 from wizard.documents.drawings.system.picture import View, main_devices, site_number, small_picture
-from wizard.documents.formatting import Formatter
-from wizard.documents.switch_names import named_switches
-from wizard.flow.results.drill import build_drill, can_drill, normal_operation
+from wizard.documents.wording.formatting import Formatter
+from wizard.documents.wording.switch_names import named_switches
+from wizard.flow.drill import build_drill, can_drill, normal_operation
 from wizard.model.inputs.project import Project
 from wizard.model.results.pools import stated_pools
 from wizard.model.values.text import Text

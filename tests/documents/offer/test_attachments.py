@@ -9,7 +9,7 @@ import pytest
 
 from tests.support.days import DAY
 from tests.support.features import SIZER, project_with
-from tests.support.flow.secrets import extract_all_texts
+from tests.support.offers.secrets import extract_all_texts
 from wizard.documents.offer.editions import DEFAULT_CHAPTERS
 from wizard.flow.export_options import Order
 from wizard.flow.offers import make_offer

@@ -5,9 +5,9 @@ from pathlib import Path
 import pytest
 
 from tests.support.documents.reading import pdf_text
-from tests.support.flow.services import MESH, days_for, offer_for, project_with
+from tests.support.offers.services import MESH, days_for, offer_for, project_with
 from wizard.cli import main
-from wizard.documents.offer.failure_table import failure_scenarios
+from wizard.documents.offer.technical.failure_table import failure_scenarios
 from wizard.documents.proofs.collect import collect_proofs
 from wizard.persistence.projects import project_text
 

@@ -12,16 +12,16 @@ from tests.support.documents.example_documents import PATHS
 from wizard.documents.blocks import Document, Heading, Paragraph
 from wizard.documents.offer.document import offer_document
 from wizard.documents.offer.editions import Edition
-from wizard.flow.export.preparing import build_full_offer
-from wizard.flow.export.revisions import freeze_revision
-from wizard.flow.offer import position_edits
+from wizard.flow.drill import offer_with_drill_results
 from wizard.flow.offers import make_offer
-from wizard.flow.results.drill import offer_with_drill_results
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.inputs.brand import BRAND_TEXT_KINDS, Brand, BrandFile
 from wizard.model.sales.offer import Offer, OfferView
 from wizard.model.values.text import ENGLISH
+from wizard.offer.items import position_edits
 from wizard.persistence.projects import read_project
+from wizard.sending.preparing import build_full_offer
+from wizard.sending.revisions import freeze_revision
 
 SALE_CHAPTERS = "sums bill glance scope"
 TECHNICAL_CHAPTERS = "request design network recovery drill backup cabling growth"

@@ -7,17 +7,17 @@ import pytest
 from tests.support.days import DAY
 from tests.support.deals import Deal, deal_of, vm_groups
 from tests.support.documents.example_documents import document_texts
+from wizard.choices.results.fact_changes import describe_worse_facts
 from wizard.documents.offer.document import offer_document
-from wizard.documents.offer.failure_table import failure_scenarios
-from wizard.documents.offer.key_facts import key_facts
-from wizard.flow.offer.position_edits import replace_offer_lists
-from wizard.flow.offer.seller_texts import introduction_for
+from wizard.documents.offer.summary.key_facts import key_facts
+from wizard.documents.offer.technical.failure_table import failure_scenarios
 from wizard.flow.offers import make_offer
-from wizard.flow.results.fact_changes import describe_worse_facts
 from wizard.model.inputs.offer_terms import OwnPosition
 from wizard.model.inputs.project import Project
 from wizard.model.sales.offer_facts import offer_facts
 from wizard.model.values.text import ENGLISH
+from wizard.offer.items.position_edits import replace_offer_lists
+from wizard.offer.seller_texts import introduction_for
 
 pytestmark = pytest.mark.slow
 STANDBY = {"name": "Depot", "role": "standby"}

@@ -7,10 +7,10 @@ import pytest
 from tests.support.days import DAY
 from tests.support.examples import assess_example
 from tests.support.paths import DEALS
-from wizard.documents.offer.cabling import cabling_chapter
-from wizard.documents.offer.design import design_chapters
 from wizard.documents.offer.document import offer_source
 from wizard.documents.offer.source import DocumentSource
+from wizard.documents.offer.technical.cabling import cabling_chapter
+from wizard.documents.offer.technical.design import design_chapters
 from wizard.flow.offers import make_offer
 from wizard.model.results.loads import Load, resource_loads
 from wizard.persistence.languages import language

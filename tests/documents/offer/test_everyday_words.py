@@ -5,9 +5,7 @@ import re
 import pytest
 
 from tests.support.deals import deal_of
-from wizard.documents.offer.everyday_words import in_everyday_words
-from wizard.documents.offer.plain_language import plain_backup
-from wizard.flow.scenarios.upgrades import (
+from wizard.choices.fixes.upgrades import (
     EQUAL_NODE,
     FASTER_CEPH_PORTS,
     SECOND_CARD,
@@ -15,6 +13,8 @@ from wizard.flow.scenarios.upgrades import (
     describe_other_nodes,
     further_node_title,
 )
+from wizard.documents.offer.phrases.everyday_words import in_everyday_words
+from wizard.documents.offer.phrases.plain_language import plain_backup
 from wizard.model.labels.names import join_texts
 
 

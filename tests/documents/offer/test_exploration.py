@@ -8,11 +8,11 @@ from tests.support.days import DAY
 from tests.support.deals import deal_of, with_budget
 from tests.support.documents.reading import pdf_text
 from tests.support.paths import ROOT
+from wizard.choices.exploration import with_exploration
+from wizard.choices.results.options import keep_option
 from wizard.flow.export_options import Order
 from wizard.flow.offers import make_offer
 from wizard.flow.quoting import order_contents
-from wizard.flow.results.options import keep_option
-from wizard.flow.scenarios.exploration import with_exploration
 from wizard.model.results.assessment import ASSESSMENT_ADAPTER
 from wizard.model.stored.sent_result import stored_offer
 from wizard.model.stored.snapshot import restore_snapshot, take_snapshot

@@ -10,16 +10,16 @@ from tests.support.deals import Deal, deal_of, deal_with_standby_server, own_pri
 from tests.support.documents.example_documents import document_texts
 from tests.support.documents.ordinary_deals import customer_offer
 from wizard.documents.blocks import Figure, Heading
-from wizard.documents.offer import key_facts as key_facts_module
 from wizard.documents.offer.document import offer_document
-from wizard.documents.offer.failure_table import failure_scenarios
-from wizard.documents.offer.key_facts import key_facts
+from wizard.documents.offer.summary import key_facts as key_facts_module
+from wizard.documents.offer.summary.key_facts import key_facts
+from wizard.documents.offer.technical.failure_table import failure_scenarios
 from wizard.engine.requirements.defaults import resolve_answers
-from wizard.flow.installation.machines import MachinePlanner
-from wizard.flow.offer.seller_texts import introduction_for
-from wizard.flow.server_decision import describe_chosen_servers
+from wizard.handover.installation.machines import MachinePlanner
 from wizard.model.inputs.project import Project
 from wizard.model.values.text import ENGLISH
+from wizard.offer.seller_texts import introduction_for
+from wizard.offer.server_decision import describe_chosen_servers
 from wizard.persistence.projects import read_project
 
 pytestmark = pytest.mark.slow
@@ -58,7 +58,7 @@ def earlier_draft(path):
 @pytest.mark.parametrize("path", ["d8acc59a/introduction.rackwright", "f94c7046/sent.rackwright"])
 def test_an_earlier_introduction_holds_while_its_deal_is_unchanged(path, monkeypatch):
     monkeypatch.setattr(key_facts_module, "KeyFact", None)  # No wording of page 1 may take part.
-    monkeypatch.setattr("wizard.documents.offer.limits.site_fact_kinds", lambda offer: set())
+    monkeypatch.setattr("wizard.documents.offer.summary.limits.site_fact_kinds", lambda offer: set())
     deal = earlier_draft(path)
     assert deal.offer.draft
     assert deal.offer.introduction == deal.project.offer.introduction.text
@@ -76,7 +76,7 @@ def test_an_earlier_introduction_holds_while_its_deal_is_unchanged(path, monkeyp
 )
 def test_an_introduction_follows_the_values_of_the_facts(change, subject, monkeypatch):
     monkeypatch.setattr(key_facts_module, "KeyFact", None)
-    monkeypatch.setattr("wizard.documents.offer.limits.site_fact_kinds", lambda offer: set())
+    monkeypatch.setattr("wizard.documents.offer.summary.limits.site_fact_kinds", lambda offer: set())
     deal = deal_of(8)
     own = introduction_for(deal.offer, "Welcome")
     assert deal.terms(introduction=own).offer.introduction == "Welcome"

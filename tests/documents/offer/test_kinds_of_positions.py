@@ -8,7 +8,7 @@ import pytest
 
 from tests.support.documents.blocks import blocks_by_heading, with_plain_spaces
 from tests.support.documents.item_kinds import COSTS, TERMS
-from tests.support.flow.single_part import binding_project_with, build_single_part_offer
+from tests.support.offers.single_part import binding_project_with, build_single_part_offer
 from wizard.documents.blocks import Block, KeyFigures, PriceBox, Table
 
 TABLES = {

@@ -5,8 +5,8 @@ from datetime import date
 import pytest
 
 from wizard.api import bundled_sizer, change_project, make_offer, read_project
-from wizard.documents.offer.bill_document import bill_blocks
 from wizard.documents.offer.document import offer_source
+from wizard.documents.offer.pages.bill_document import bill_blocks
 from wizard.model.values.text import ENGLISH
 
 DAY = date(2026, 11, 22)

@@ -9,7 +9,7 @@ from tests.support.documents.small_offers import offer_for
 from wizard.documents.blocks import NoteBlock, Paragraph, Table
 from wizard.documents.offer.document import offer_document, offer_source
 from wizard.documents.offer.editions import Edition
-from wizard.documents.offer.requirements import workload_table
+from wizard.documents.offer.technical.requirements import workload_table
 from wizard.flow.offers import make_offer
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.inputs.project import Project

@@ -7,15 +7,15 @@ import pytest
 from tests.support.days import DAY
 from tests.support.deals import deal_of
 from tests.support.documents.example_documents import document_texts
+from wizard.documents.offer.commercial.optional_terms import optional_terms
 from wizard.documents.offer.document import offer_document
-from wizard.documents.offer.optional_terms import optional_terms
-from wizard.flow.export.branding import BrandingService
-from wizard.flow.export.revision_changes import with_changes_since_revision
 from wizard.flow.offers import make_offer
 from wizard.model.inputs.brand import Brand
 from wizard.model.inputs.offer_terms import Particulars
 from wizard.model.values.text import ENGLISH
 from wizard.persistence.brands import read_brand
+from wizard.sending.branding import BrandingService
+from wizard.sending.changes.revision_changes import with_changes_since_revision
 
 TERMS = {"freight": "included", "service_billing": "fixed", "subscription_start": "delivery"}
 USUAL = Particulars(delivery="4 weeks from order", payment="14 days net.", **TERMS)

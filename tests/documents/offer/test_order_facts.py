@@ -14,8 +14,8 @@ from tests.support.documents.reading import pdf_pages
 from tests.support.examples import EXAMPLES
 from wizard.flow.export_options import Order
 from wizard.flow.offers import make_offer
+from wizard.flow.outcome import main_site_design
 from wizard.flow.quoting import order_contents
-from wizard.flow.results.outcome import main_site_design
 from wizard.model.inputs.project import Project
 from wizard.model.results.design_names import design_headline
 from wizard.model.values.text import ENGLISH

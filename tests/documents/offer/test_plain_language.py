@@ -9,7 +9,7 @@ import pytest
 
 from tests.support.documents import sample
 from tests.support.documents.blocks import BACKUP
-from wizard.documents.offer.plain_language import plain_backup
+from wizard.documents.offer.phrases.plain_language import plain_backup
 from wizard.model.results.server_failure import ServerFailure
 
 DESIGN = sample.design()

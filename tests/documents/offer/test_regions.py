@@ -9,8 +9,8 @@ import pytest
 
 from tests.support.documents import sample
 from tests.support.documents.reading import pdf_text
-from wizard.documents.formatting import Formatter
 from wizard.documents.pdf.document import pdf
+from wizard.documents.wording.formatting import Formatter
 from wizard.flow.quoting import regional
 from wizard.model.inputs.project import Customer
 from wizard.model.sales.offer import Offer

@@ -5,8 +5,8 @@ from pathlib import Path
 import pytest
 
 from tests.support.deals import Deal, deal_of
-from wizard.documents.offer.failure_table import failure_scenarios
-from wizard.flow.results.drill import offer_with_drill_results
+from wizard.documents.offer.technical.failure_table import failure_scenarios
+from wizard.flow.drill import offer_with_drill_results
 from wizard.persistence.projects import read_project
 
 

@@ -10,24 +10,24 @@ from tests.support.documents.once import workbook
 from tests.support.documents.reading import workbook_cells
 from tests.support.documents.scenes import assert_valid_layout, labels_of, picture_of
 from tests.support.engine import sites
-from wizard.documents.formatting import Formatter
-from wizard.documents.input_labels import input_label
+from wizard.choices.fixes.remedy_table import REMEDY_RULES
+from wizard.choices.results.explaining import explanation_step
 from wizard.documents.offer.document import offer_source
-from wizard.documents.offer.failure_table import WORK_CONTINUES, WORK_STOPS, failure_scenarios
-from wizard.documents.offer.notices import missed_requirement_notes
-from wizard.documents.offer.proposal import introduction_blocks
+from wizard.documents.offer.summary.notices import missed_requirement_notes
+from wizard.documents.offer.summary.proposal import introduction_blocks
+from wizard.documents.offer.technical.failure_table import WORK_CONTINUES, WORK_STOPS, failure_scenarios
 from wizard.documents.proofs.collect import collect_proofs
-from wizard.flow.offer.services import estimate_service_days
+from wizard.documents.wording.formatting import Formatter
+from wizard.documents.wording.input_labels import input_label
+from wizard.flow.drill import offer_with_drill_results
 from wizard.flow.offers import make_offer
-from wizard.flow.results.drill import offer_with_drill_results
-from wizard.flow.results.explaining import explanation_step
-from wizard.flow.scenarios.remedy_table import REMEDY_RULES
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.inputs.tender import Requirement
 from wizard.model.values.text import ENGLISH
+from wizard.offer.scope.services import estimate_service_days
 from wizard.persistence.languages import language
 from wizard.persistence.rulebook import bundled_rulebook
-from wizard.tender.answers import propose_answer
+from wizard.tender.answering.answers import propose_answer
 
 pytestmark = pytest.mark.slow
 

@@ -6,9 +6,9 @@ import pytest
 
 from tests.support.documents import sample
 from wizard.documents.blocks import Paragraph, Table
-from wizard.documents.formatting import Formatter
-from wizard.documents.offer.requirements import MAX_GROUP_ROWS, requirements_chapter
 from wizard.documents.offer.source import DocumentSource
+from wizard.documents.offer.technical.requirements import MAX_GROUP_ROWS, requirements_chapter
+from wizard.documents.wording.formatting import Formatter
 from wizard.model.inputs.project import SiteLink
 from wizard.model.values.text import ENGLISH
 

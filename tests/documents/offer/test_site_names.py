@@ -3,7 +3,7 @@
 import pytest
 
 from tests.support.deals import deal_of
-from wizard.documents.offer.site_names import truncate_cluster_label
+from wizard.documents.offer.phrases.site_names import truncate_cluster_label
 
 
 @pytest.mark.slow

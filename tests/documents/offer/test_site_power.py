@@ -4,7 +4,7 @@ import pytest
 
 from tests.support.documents.blocks import prerequisites
 from tests.support.examples import example_offer
-from tests.support.flow.configurator import example, size
+from tests.support.offers.configurator import example, size
 from wizard.model.inputs.answers import with_answer
 
 pytestmark = pytest.mark.slow

@@ -7,7 +7,7 @@ import pytest
 
 from tests.support.days import DAY
 from tests.support.examples import assess_example
-from tests.support.flow.secrets import extract_all_texts
+from tests.support.offers.secrets import extract_all_texts
 from wizard.flow.export_options import REQUEST_KINDS, Order
 from wizard.flow.offers import make_offer
 from wizard.flow.quoting import order_contents

@@ -24,11 +24,11 @@ from wizard.documents.blocks import (
     Table,
 )
 from wizard.documents.drawings.scene import Label
-from wizard.documents.formatting import COUNT_UNITS, Formatter
-from wizard.documents.offer.cabling import cabling_chapter
-from wizard.documents.offer.design import rack_chapter
 from wizard.documents.offer.document import offer_document, offer_source
+from wizard.documents.offer.technical.cabling import cabling_chapter
+from wizard.documents.offer.technical.design import rack_chapter
 from wizard.documents.pdf.rows import LayoutRow, RowsFlowable
+from wizard.documents.wording.formatting import COUNT_UNITS, Formatter
 from wizard.documents.workbook.document import workbook
 from wizard.flow.offers import make_offer
 from wizard.flow.sizing import bundled_sizer

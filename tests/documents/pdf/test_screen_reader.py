@@ -30,9 +30,9 @@ from wizard.documents.blocks import (
     Table,
     format_cell,
 )
-from wizard.documents.formatting import truncate_line
 from wizard.documents.pdf.document import pdf, render_pdf
 from wizard.documents.pdf.tables import MAX_CELL_LENGTH
+from wizard.documents.wording.formatting import truncate_line
 from wizard.model.inputs.brand import Brand
 from wizard.model.values.text import Language
 from wizard.persistence.languages import language

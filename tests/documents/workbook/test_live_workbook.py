@@ -17,12 +17,12 @@ from tests.support.documents.totals import TOTAL_CELL_NAMES, offer_totals
 from tests.support.documents.workbooks import D, EditedWorkbook, insert_row, resolve_defined_name, round_to_cents
 from tests.support.examples import EXAMPLES, assess_example
 from wizard.engine.calculation.formula import compile_formula
-from wizard.flow.offer import position_edits
 from wizard.flow.offers import make_offer
 from wizard.model.inputs.project import Project
 from wizard.model.results.assessment import Assessment
 from wizard.model.sales.offer import Offer, OfferView
 from wizard.model.values.text import ENGLISH
+from wizard.offer.items import position_edits
 
 CURRENT_COSTS = [
     {"name": "Maintenance", "per_year_net": "4000.00"},

@@ -20,16 +20,16 @@ from tests.support.documents.totals import TOTAL_CELL_NAMES, check_workbook, off
 from tests.support.documents.workbooks import EditedWorkbook, build_template
 from tests.support.examples import EXAMPLES, assess_example
 from tests.support.features import SIZER, project_data, project_with
-from wizard.documents.bill_files import bill_csv, bill_json, bill_source
-from wizard.documents.line_layouts import lines_csv
-from wizard.documents.offer.bill import block_title, items_table, section_title
+from wizard.documents.data_files.bill_files import bill_csv, bill_json, bill_source
+from wizard.documents.data_files.line_layouts import lines_csv
+from wizard.documents.offer.commercial.bill import block_title, items_table, section_title
 from wizard.documents.workbook.partner_template import fill_template
-from wizard.flow.export.revisions import freeze_revision
-from wizard.flow.offer import position_edits
 from wizard.flow.offers import make_offer
 from wizard.model.inputs.project import Project
 from wizard.model.sales.bill_sections import bill_sections
 from wizard.model.values.text import ENGLISH
+from wizard.offer.items import position_edits
+from wizard.sending.revisions import freeze_revision
 
 D = Decimal
 WARNING_CELLS = (

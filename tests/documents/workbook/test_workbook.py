@@ -16,7 +16,7 @@ from tests.support.documents.office import recalculate_workbook
 from tests.support.documents.once import workbook
 from tests.support.documents.reading import workbook_cells
 from tests.support.examples import EXAMPLES, assess_example
-from tests.support.flow.single_part import SELLING_PRICE_ASSESSMENT, binding_project_with
+from tests.support.offers.single_part import SELLING_PRICE_ASSESSMENT, binding_project_with
 from wizard.documents.workbook.document import workbook as uncached_workbook
 from wizard.flow.offers import make_offer
 from wizard.model.sales.offer import Offer

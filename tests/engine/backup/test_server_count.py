@@ -6,9 +6,9 @@ import pytest
 
 from tests.support.deals import DAY, SIZER, deal_of
 from tests.support.prices.distributor_list import write_distributor_list
-from wizard.flow.prices.price_list_import import import_price_list
-from wizard.flow.scenarios.price_gaps import undecided_price_gap
+from wizard.choices.design.price_gaps import undecided_price_gap
 from wizard.model.parts.price_mapping import PriceMapping
+from wizard.prices.price_lists.price_list_import import import_price_list
 
 pytestmark = pytest.mark.slow
 

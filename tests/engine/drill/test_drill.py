@@ -12,7 +12,7 @@ from tests.support.engine.drills import CASES, STRETCH, design_and_drill, every_
 from tests.support.engine.projects import group, make_project
 from wizard.cli import main
 from wizard.engine.calculation.formula import compile_formula
-from wizard.flow.results.drill import build_drill
+from wizard.flow.drill import build_drill
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.parts.topology import Topology
 from wizard.model.values.calculation import calculation_of

@@ -8,7 +8,7 @@ import pytest
 from tests.support.engine.designs import design_for
 from tests.support.engine.drills import CASES, design_and_drill, find_scenario, with_groups
 from tests.support.engine.projects import group, make_project
-from wizard.flow.results.drill import build_drill
+from wizard.flow.drill import build_drill
 from wizard.model.parts.topology import Topology
 from wizard.model.results.cabling import PortEnd
 from wizard.model.values.units import GIB

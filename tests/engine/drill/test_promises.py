@@ -15,10 +15,10 @@ from tests.support.engine.promises import check_promises
 from tests.support.property_runs import example_count
 from wizard import cli
 from wizard.documents.offer.document import offer_source
-from wizard.documents.offer.failure_table import failure_scenarios
-from wizard.documents.offer.notices import missed_requirement_notes
+from wizard.documents.offer.summary.notices import missed_requirement_notes
+from wizard.documents.offer.technical.failure_table import failure_scenarios
+from wizard.flow.drill import build_drill, offer_with_drill_results
 from wizard.flow.offers import make_offer
-from wizard.flow.results.drill import build_drill, offer_with_drill_results
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.results.server_failure import tolerated_failures
 from wizard.model.values.text import ENGLISH

@@ -14,7 +14,7 @@ from tests.support.engine.drills import (
     with_groups,
 )
 from tests.support.engine.projects import group, make_project
-from wizard.flow.results.drill import build_drill
+from wizard.flow.drill import build_drill
 
 
 @pytest.mark.slow

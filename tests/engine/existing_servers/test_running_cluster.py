@@ -5,10 +5,10 @@ from __future__ import annotations
 import pytest
 
 from tests.support.deals import Deal
-from tests.support.importers.imported_projects import draft_project
+from tests.support.inventory.imported_projects import draft_project
+from wizard.choices.design.main_findings import open_findings
 from wizard.documents.offer.document import offer_document
-from wizard.flow.inventory.importing import read_inventory
-from wizard.flow.scenarios.main_findings import open_findings
+from wizard.inventory.importing import read_inventory
 from wizard.model.inputs.project import PROJECT_FORMAT, Project
 from wizard.model.values.text import ENGLISH
 from wizard.model.values.units import GIB, TIB

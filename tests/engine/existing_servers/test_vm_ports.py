@@ -4,8 +4,8 @@ import pytest
 
 from tests.support.deals import Deal
 from tests.support.engine.projects import make_project
-from wizard.flow.installation.plan import build_handover_plan
 from wizard.handover.documents.folder import handover_text_files
+from wizard.handover.installation.plan import build_handover_plan
 from wizard.model.results.ports import node_ports
 from wizard.model.values.text import ENGLISH
 

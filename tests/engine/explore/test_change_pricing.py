@@ -14,7 +14,7 @@ from tests.support.engine.handful import minimal_catalogue
 from tests.support.engine.projects import group, make_project
 from wizard.engine.assess import assess
 from wizard.engine.explore.design_summary import summarise_design
-from wizard.flow.results.outcome import budget_shortfall
+from wizard.flow.outcome import budget_shortfall
 from wizard.model.inputs.project import Project
 from wizard.model.results.assessment import Assessment
 from wizard.model.results.change_pricing import Change, ChangePricer, PricedChange, price_change

@@ -11,11 +11,11 @@ from tests.support.engine.kept_deals import (
     with_changed_vms,
     with_switches,
 )
-from tests.support.flow.sending import send
-from wizard.flow.project.answers import remove_sites, rename_site
-from wizard.flow.project.site_layout import with_site_layout
+from tests.support.offers.sending import send
 from wizard.model.values.text import ENGLISH
 from wizard.model.values.units import GIB
+from wizard.project.answers import remove_sites, rename_site
+from wizard.project.site_layout import with_site_layout
 
 
 def with_rooms(deal, *, wanted=True):

@@ -15,10 +15,10 @@ from tests.support.engine.kept_deals import (
     with_switches,
 )
 from wizard.engine.requirements.design_standard import subscription_level
-from wizard.flow.offer.grid import enter_in_row, grid_rows
-from wizard.flow.offer.position_edits import change_position, reset_position
-from wizard.flow.project.stored_hardware import with_chosen_hardware, without_stored_hardware
 from wizard.model.inputs.answers import with_answers
+from wizard.offer.editing.grid import enter_in_row, grid_rows
+from wizard.offer.items.position_edits import change_position, reset_position
+from wizard.project.stored_hardware import with_chosen_hardware, without_stored_hardware
 
 LARGE_SERVER = "sp6-1u-10n"
 SMALL_SERVER = "am5-1u"

@@ -6,8 +6,8 @@ from fractions import Fraction
 import pytest
 
 from tests.support.deals import deal_of
-from tests.support.flow.remedies import example_with_answers, remedies_by_key, size_and_build_offer
-from wizard.flow.project.answers import validated_copy
+from tests.support.offers.remedies import example_with_answers, remedies_by_key, size_and_build_offer
+from wizard.project.answers import validated_copy
 
 SLOW_SWITCHES = {"existing.switch_gbps": 1, "backup.wanted": True}
 SLOW_VM_PORTS = {"preferences.vm_gbps": 1}

@@ -10,20 +10,20 @@ from tests.support.deals import SIZER, Deal
 from tests.support.documents.blocks import with_plain_spaces
 from tests.support.documents.example_documents import document_texts
 from tests.support.engine.projects import make_project
-from wizard.documents.formatting import Formatter
-from wizard.documents.offer.bill_overview import overview_table
+from wizard.documents.offer.commercial.bill_overview import overview_table
 from wizard.documents.offer.document import offer_document
-from wizard.documents.offer.sizing import ports_table
+from wizard.documents.offer.pages.sizing import ports_table
 from wizard.documents.offer.source import DocumentSource
-from wizard.flow.installation.plan import build_handover_plan
-from wizard.flow.prices.part_drafts import draft_of
+from wizard.documents.wording.formatting import Formatter
 from wizard.handover.documents.folder import handover_text_files
+from wizard.handover.installation.plan import build_handover_plan
 from wizard.model.parts.catalogue import Ports
 from wizard.model.parts.port_types import onboard_links
 from wizard.model.results.cabling import ONBOARD_CARD
 from wizard.model.results.ports import node_ports
 from wizard.model.values.judgement import Level
 from wizard.model.values.text import ENGLISH
+from wizard.prices.parts.part_drafts import draft_of
 
 SERVER = "sp6-1u-10n"
 OTHER_SERVER = "tower-entry-1s"

@@ -6,12 +6,12 @@ from tests.support.deals import SIZER, Deal
 from tests.support.engine import sites
 from wizard.api import change_project
 from wizard.engine.compute.memory import exact_memory_set, platform_memory_sets
-from wizard.flow.prices.described_parts import draft_part
 from wizard.model.inputs.project import Project
 from wizard.model.parts.catalogue import Platform
 from wizard.model.parts.configuration import components_of
 from wizard.model.parts.node_group import Modules
 from wizard.model.values.units import GIB
+from wizard.prices.parts.described_parts import draft_part
 
 SMALL_VMS = {"name": "Small", "count": 3, "vcpus": 2, "memory": "4 GiB", "disk": "60 GiB"}
 LARGE_VMS = {"name": "Large", "count": 24, "vcpus": 16, "memory": "96 GiB", "disk": "60 GiB"}

@@ -4,15 +4,15 @@ import pytest
 
 from tests.support.days import DAY
 from tests.support.deals import SIZER, Deal, deal_with_replicating_branches
-from tests.support.flow.sent_examples import RELEASES
+from tests.support.offers.sent_examples import RELEASES
+from wizard.choices.fixes.remedies import find_remedies
+from wizard.choices.purchases import keeps_nodes
 from wizard.documents.offer.supplier_request import supplier_request
-from wizard.flow.offer.accepted_warnings import accept_warning
-from wizard.flow.offer.open_points import advice_notes, open_points, unconfirmed_servers
 from wizard.flow.offers import make_offer
-from wizard.flow.scenarios.purchases import keeps_nodes
-from wizard.flow.scenarios.remedies import find_remedies
 from wizard.model.inputs.project import Project
 from wizard.model.values.text import ENGLISH
+from wizard.offer.checks.accepted_warnings import accept_warning
+from wizard.offer.checks.open_points import advice_notes, open_points, unconfirmed_servers
 from wizard.persistence.projects import read_project
 
 pytestmark = pytest.mark.slow

@@ -6,7 +6,7 @@ import pytest
 
 from tests.support.engine.site_designs import machines, reasons, site_failures, size, with_hardware
 from tests.support.engine.sites import mirrored_san, project_with_sites, servers, three_rooms, two_rooms
-from wizard.flow.results.drill import build_drill
+from wizard.flow.drill import build_drill
 from wizard.model.inputs.answers import with_answer
 from wizard.model.parts.topology import Topology
 

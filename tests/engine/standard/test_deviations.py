@@ -5,8 +5,8 @@ import pytest
 from tests.support.engine.equal_vms import missed, plain_project, size
 from tests.support.sentences import sentence_templates, uncovered_templates
 from wizard.engine.evaluation import deviations
-from wizard.importers.files import limits
 from wizard.persistence.catalogues import bundled_catalogue, catalogue_of, write_catalogue
+from wizard.tables.files import limits
 
 pytestmark = pytest.mark.slow
 

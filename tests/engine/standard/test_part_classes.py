@@ -7,8 +7,8 @@ from tests.support.days import DAY
 from tests.support.deals import deal_of
 from tests.support.engine.equal_vms import plain_project, size, switch_pairs
 from tests.support.engine.projects import group, make_context
+from wizard.choices.availability.backup_choices import OFFSITE_ROW, price_tick
 from wizard.engine.requirements.design_standard import standard_limits
-from wizard.flow.scenarios.backup_choices import OFFSITE_ROW, price_tick
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.inputs.answers import with_answer
 from wizard.model.values.text import ENGLISH

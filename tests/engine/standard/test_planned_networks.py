@@ -4,7 +4,7 @@ import pytest
 
 from tests.support.days import DAY
 from tests.support.engine.equal_vms import plain_project, size, size_every_topology, speeds, switch_pairs
-from wizard.flow.scenarios.remedies import find_remedies
+from wizard.choices.fixes.remedies import find_remedies
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.values.judgement import Level
 

@@ -7,15 +7,15 @@ from fractions import Fraction
 import pytest
 
 from tests.support.handover.designs import size_and_offer
+from wizard.choices.configurator.editor import HardwareEditor
+from wizard.choices.configurator.pin_scope import PinScope
+from wizard.choices.configurator.rows import design_values
 from wizard.documents.proofs.software import storage_feature_proofs
 from wizard.engine.capacity.ceph import homogeneous_usable_bytes
-from wizard.flow.configurator.editor import HardwareEditor
-from wizard.flow.configurator.pin_scope import PinScope
-from wizard.flow.configurator.rows import design_values
-from wizard.flow.installation.plan import build_handover_plan
-from wizard.flow.results.drill import build_drill
+from wizard.flow.drill import build_drill
 from wizard.flow.sizing import bundled_sizer
 from wizard.handover.documents.folder import handover_text_files
+from wizard.handover.installation.plan import build_handover_plan
 from wizard.model.inputs.project import Project
 from wizard.model.values.faults import InputFault
 from wizard.model.values.text import ENGLISH

@@ -6,7 +6,7 @@ from typing import Any
 import jsonschema
 
 from wizard.assets import AssetKind, asset_folder
-from wizard.flow.schemas import schema_file_name
+from wizard.cli.schemas import schema_file_name
 
 SCHEMA_FOLDER = asset_folder(AssetKind.RESOURCES) / "schemas"
 

@@ -2,7 +2,7 @@
 
 from wizard.documents.blocks import Block, FactList, Heading, Table
 from wizard.documents.offer.document import offer_document, offer_source
-from wizard.documents.offer.prerequisites import prerequisite_blocks
+from wizard.documents.offer.technical.prerequisites import prerequisite_blocks
 from wizard.model.results.backup import (
     BackupDesign,
     BackupRange,

@@ -4,8 +4,8 @@ from dataclasses import replace
 
 from tests.support.days import DAY
 from wizard.documents.blocks import Table
-from wizard.documents.offer.conditions import condition_blocks
 from wizard.documents.offer.document import offer_source
+from wizard.documents.offer.summary.conditions import condition_blocks
 from wizard.flow.offers import make_offer
 from wizard.model.results.licence_notes import transfer_note
 from wizard.model.sales.conditions import KEPT_KEY, SAVING_KEY, SUBJECT_LABELS, WARNING_SUBJECTS

@@ -6,6 +6,7 @@ from pathlib import Path
 from tests.support.days import DAY
 from tests.support.documents.reading import flatten
 from tests.support.examples import EXAMPLES, assess_example
+from wizard.choices.exploration import with_exploration
 from wizard.documents.blocks import (
     Derivation,
     Document,
@@ -18,14 +19,13 @@ from wizard.documents.blocks import (
     Table,
 )
 from wizard.documents.offer.document import offer_document
-from wizard.flow.export.preparing import build_full_offer
+from wizard.flow.drill import offer_with_drill_results
 from wizard.flow.offers import make_offer
-from wizard.flow.results.drill import offer_with_drill_results
-from wizard.flow.scenarios.exploration import with_exploration
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.inputs.project import Project
 from wizard.model.sales.offer import Offer
 from wizard.persistence.languages import language
+from wizard.sending.preparing import build_full_offer
 
 PATHS = {path.stem: path for path in EXAMPLES}
 

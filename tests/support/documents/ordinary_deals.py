@@ -5,14 +5,14 @@ from dataclasses import dataclass
 
 from tests.support.days import DAY
 from tests.support.deals import SIZER, Deal, with_budget
-from wizard.flow.export.preparing import build_full_offer
-from wizard.flow.offer.position_edits import change_terms
-from wizard.flow.offer.remedy_options import with_remedy_option
-from wizard.flow.offer.services import estimate_service_days, propose_services
-from wizard.flow.results.drill import offer_with_drill_results
-from wizard.flow.scenarios.remedies import find_remedies
+from wizard.choices.fixes.remedies import find_remedies
+from wizard.flow.drill import offer_with_drill_results
 from wizard.model.inputs.project import Project
+from wizard.offer.items.position_edits import change_terms
+from wizard.offer.items.remedy_options import with_remedy_option
+from wizard.offer.scope.services import estimate_service_days, propose_services
 from wizard.persistence.languages import language
+from wizard.sending.preparing import build_full_offer
 
 DAY_RATE = 1100
 BACKUPS = {

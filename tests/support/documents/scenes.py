@@ -3,7 +3,7 @@
 from wizard.documents import fonts
 from wizard.documents.drawings.scene import Label, Rect, Scene
 from wizard.documents.drawings.system.picture import View, design_picture
-from wizard.documents.formatting import Formatter
+from wizard.documents.wording.formatting import Formatter
 from wizard.model.values.text import ENGLISH
 
 FORMATTER = Formatter(ENGLISH, "EUR")

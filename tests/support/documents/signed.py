@@ -8,11 +8,11 @@ from typing import Any
 
 from tests.support.days import DAY
 from tests.support.paths import DEALS
-from wizard.flow.export.preparing import build_full_offer
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.inputs.brand import Brand
 from wizard.model.inputs.project import Project
 from wizard.model.sales.offer import Offer
+from wizard.sending.preparing import build_full_offer
 
 CUSTOMER = {
     "name": "Beispiel Holzbau GmbH",

@@ -14,10 +14,10 @@ from tests.support.documents import sample
 from tests.support.documents.bills import project_with_terms
 from tests.support.documents.formulas import FormulaEvaluator
 from wizard.documents.workbook.document import workbook
-from wizard.flow.offer import position_edits
 from wizard.flow.offers import make_offer
 from wizard.model.sales.offer import Offer
 from wizard.model.values.text import ENGLISH
+from wizard.offer.items import position_edits
 
 EXAMPLE_COUNT = int(os.environ.get("RACKWRIGHT_EXAMPLES", "12"))
 SETTINGS = settings(

@@ -6,9 +6,7 @@ from collections.abc import Callable
 from functools import cache
 
 from tests.support.days import DAY
-from wizard.flow.export.preparing import build_full_offer
-from wizard.flow.project.examples import PROJECT_TEMPLATES
-from wizard.flow.results.drill import offer_with_drill_results
+from wizard.flow.drill import offer_with_drill_results
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.inputs.project import Project
 from wizard.model.parts.catalogue import MemoryModule
@@ -17,6 +15,8 @@ from wizard.model.parts.node_group import NodeGroup
 from wizard.model.sales.offer import Offer
 from wizard.persistence.catalogues import bundled_catalogue
 from wizard.persistence.projects import read_project
+from wizard.project.examples import PROJECT_TEMPLATES
+from wizard.sending.preparing import build_full_offer
 
 _GUESTS = {"name": "Office", "count": 30, "vcpus": 2, "memory": "8 GiB", "disk": "100 GiB"}
 _SERVER = {

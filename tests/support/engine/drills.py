@@ -6,7 +6,7 @@ import pytest
 
 from tests.support.engine.designs import design_for
 from tests.support.engine.projects import group, make_project
-from wizard.flow.results.drill import build_drill
+from wizard.flow.drill import build_drill
 
 
 def with_groups(*groups):

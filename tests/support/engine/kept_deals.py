@@ -3,7 +3,7 @@
 from functools import cache
 
 from tests.support.deals import Deal, deal_of
-from tests.support.flow.sending import send
+from tests.support.offers.sending import send
 from wizard.model.inputs.answers import with_answers
 
 

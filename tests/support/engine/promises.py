@@ -3,7 +3,7 @@
 from itertools import combinations
 
 from wizard.engine.requirements.defaults import resolve_answers
-from wizard.flow.results.drill import build_drill
+from wizard.flow.drill import build_drill
 from wizard.model.results.server_failure import tolerated_failures
 from wizard.persistence.rulebook import bundled_rulebook
 

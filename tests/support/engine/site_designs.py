@@ -2,7 +2,7 @@
 
 from datetime import date
 
-from wizard.flow.results.drill import build_drill
+from wizard.flow.drill import build_drill
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.parts.topology import Topology
 

@@ -6,10 +6,10 @@ from functools import cache
 
 from tests.support.days import DAY
 from tests.support.paths import DEALS
-from wizard.flow.installation.plan import build_handover_plan
 from wizard.flow.offers import make_offer
 from wizard.flow.sizing import bundled_sizer
 from wizard.handover.documents.folder import handover_text_files
+from wizard.handover.installation.plan import build_handover_plan
 from wizard.model.inputs.project import Project
 from wizard.model.values.text import ENGLISH
 

@@ -4,9 +4,9 @@ from functools import cache
 
 from tests.support.engine import chosen_designs
 from tests.support.handover.designs import cached_plan, size_and_offer
-from wizard.flow.installation.plan import build_handover_plan
 from wizard.flow.sizing import bundled_sizer
 from wizard.handover.documents.folder import handover_text_files
+from wizard.handover.installation.plan import build_handover_plan
 from wizard.model.inputs.project import Project
 from wizard.model.values.text import ENGLISH
 

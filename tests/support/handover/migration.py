@@ -7,13 +7,13 @@ from functools import cache
 
 from tests.support.days import DAY
 from tests.support.handover.designs import HOSTILE_NAME, size_and_offer
-from wizard.flow.export.revisions import freeze_revision
 from wizard.flow.sizing import bundled_sizer
 from wizard.handover.documents.folder import handover_text_files
 from wizard.handover.sold_design import find_sold_offer
 from wizard.model.inputs.project import Project
 from wizard.model.inputs.workload import GuestGroup
 from wizard.model.values.text import ENGLISH
+from wizard.sending.revisions import freeze_revision
 
 FORMULA_NAME = f'={HOSTILE_NAME},"1";2'
 SIZE = {"vcpus": 2, "memory": "8 GiB", "disk": "100 GiB"}

@@ -4,9 +4,9 @@ from functools import cache
 
 from tests.support.engine import sites
 from tests.support.handover.designs import HOSTILE_NAME, size_and_offer
-from wizard.flow.installation.plan import build_handover_plan
 from wizard.flow.sizing import bundled_sizer
 from wizard.handover.documents.folder import handover_text_files
+from wizard.handover.installation.plan import build_handover_plan
 from wizard.model.values.text import ENGLISH
 
 _TWO_SITES = [sites.servers(30), sites.servers(30, site="B")]

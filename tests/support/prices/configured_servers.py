@@ -5,10 +5,10 @@ from pathlib import Path
 from tests.support.days import DAY
 from tests.support.prices.server_quotes import quote
 from wizard.flow.offers import make_offer
-from wizard.flow.prices.configured_server import ConfiguredServer, draft_chassis, draft_content
-from wizard.flow.prices.supplier_quote import QuoteBlock, with_quote
 from wizard.flow.sizing import bundled_sizer
 from wizard.persistence.projects import read_project
+from wizard.prices.quotes.configured_server import ConfiguredServer, draft_chassis, draft_content
+from wizard.prices.quotes.supplier_quote import QuoteBlock, with_quote
 
 SIZER = bundled_sizer()
 

@@ -6,10 +6,10 @@ from datetime import date
 from functools import cache
 
 from tests.support.prices.purchases import with_purchase_prices
-from wizard.flow.prices.price_list_import import with_prices
 from wizard.flow.sizing import Sizer
 from wizard.persistence.catalogues import bundled_catalogue
 from wizard.persistence.rulebook import bundled_rulebook
+from wizard.prices.price_lists.price_list_import import with_prices
 
 
 @cache

@@ -7,13 +7,13 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 
 from tests.support.days import DAY
-from wizard.flow.prices.part_edits import confirm_subscription_prices
-from wizard.flow.prices.price_list_import import import_price_list
 from wizard.flow.sizing import Sizer
 from wizard.model.parts.price_mapping import PriceMapping
 from wizard.model.values.text import ENGLISH
 from wizard.persistence.catalogues import bundled_catalogue
 from wizard.persistence.rulebook import bundled_rulebook
+from wizard.prices.catalogue.part_edits import confirm_subscription_prices
+from wizard.prices.price_lists.price_list_import import import_price_list
 
 SERVERS = {
     "Dell": [("PowerEdge R7715 rack server", 5700)],

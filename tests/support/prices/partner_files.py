@@ -3,10 +3,10 @@
 import csv
 
 from tests.support.features import project_data
-from wizard.flow.offer.position_edits import change_terms
-from wizard.importers.server_quote import open_quote, read_quote_table
 from wizard.model.inputs.answers import with_answers
 from wizard.model.inputs.project import Project
+from wizard.offer.items.position_edits import change_terms
+from wizard.prices.reading.server_quote import open_quote, read_quote_table
 
 OWN_PARTS = (
     ("X-1", "Barebone X1 1U, single SP5, 12x DDR5, 12x 2.5in NVMe, 2x 1000W redundant", 3000),

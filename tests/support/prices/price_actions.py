@@ -11,32 +11,37 @@ from tests.support.deals import SIZER
 from tests.support.prices.distributor_list import write_distributor_list
 from tests.support.prices.partner_files import WHOLE_QUOTE, read_quote, write_whole_quote
 from tests.support.prices.price_states import State
-from wizard.documents.bill_files import csv_content
+from wizard.choices.configurator.editor import HardwareEditor
+from wizard.choices.configurator.keeping import keeping_with_catalogue, pricer_of
+from wizard.choices.configurator.manufacturer import manufacturer_change
+from wizard.choices.configurator.pin_scope import PinScope
+from wizard.choices.design.subscription_choices import price_subscription
+from wizard.documents.data_files.bill_files import csv_content
+from wizard.documents.data_files.request_files import REQUEST_TITLES, RequestRow, request_rows
 from wizard.documents.offer.document import offer_source
-from wizard.documents.request_files import REQUEST_TITLES, RequestRow, request_rows
-from wizard.flow.configurator.editor import HardwareEditor
-from wizard.flow.configurator.keeping import keeping_with_catalogue, pricer_of
-from wizard.flow.configurator.manufacturer import manufacturer_change
-from wizard.flow.configurator.pin_scope import PinScope
-from wizard.flow.export.revisions import freeze_revision
-from wizard.flow.offer.confirmation import confirm_prices, price_question
-from wizard.flow.offer.grid import enter_in_row, server_builds
-from wizard.flow.offer.server_prices import confirm_server_prices
-from wizard.flow.offer.service_choice import service_choice
-from wizard.flow.offer.services import estimate_service_days, propose_services
-from wizard.flow.offer.subscription_prices import LIST_VALID_DAYS, list_amount, listed_subscriptions
-from wizard.flow.prices.part_edits import renew_subscription_prices
-from wizard.flow.prices.price_list_import import import_price_list
-from wizard.flow.prices.returned_request import read_answer, with_returned_prices
-from wizard.flow.prices.supplier_quote import propose_roles, with_offer_margin, with_quote
-from wizard.flow.prices.typed_prices import has_prices_to_keep, typed_fields, typed_server_prices, with_typed_fields
-from wizard.flow.scenarios.subscription_choices import price_subscription
-from wizard.importers.server_quote import open_quote
 from wizard.model.inputs.answers import with_answers
 from wizard.model.parts.catalogue import Drive
 from wizard.model.parts.price_mapping import PriceMapping
 from wizard.model.values.text import ENGLISH
+from wizard.offer.editing.confirmation import confirm_prices, price_question
+from wizard.offer.editing.grid import enter_in_row, server_builds
+from wizard.offer.editing.server_prices import confirm_server_prices
+from wizard.offer.editing.service_choice import service_choice
+from wizard.offer.items.subscription_prices import LIST_VALID_DAYS, list_amount, listed_subscriptions
+from wizard.offer.scope.services import estimate_service_days, propose_services
 from wizard.persistence.rulebook import bundled_rulebook
+from wizard.prices.catalogue.part_edits import renew_subscription_prices
+from wizard.prices.catalogue.typed_prices import (
+    has_prices_to_keep,
+    typed_fields,
+    typed_server_prices,
+    with_typed_fields,
+)
+from wizard.prices.price_lists.price_list_import import import_price_list
+from wizard.prices.quotes.supplier_quote import propose_roles, with_offer_margin, with_quote
+from wizard.prices.reading.server_quote import open_quote
+from wizard.prices.requests.returned_request import read_answer, with_returned_prices
+from wizard.sending.revisions import freeze_revision
 
 TYPED = {"cost": 17_400, "price": 24_000, "drive cost": 1_100, "margin": 18, "row margin": 25, "row discount": 5}
 _ADDED_BY_SUPPLIER = (("Warranty", 4, 600), ("Freight", 1, 240))

@@ -1,6 +1,6 @@
 """Read a price list without asking about its columns."""
 
-from wizard.importers.price_list import open_price_list, read_prices
+from wizard.prices.reading.price_list import open_price_list, read_prices
 
 
 def read_price_list(path):

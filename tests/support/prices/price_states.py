@@ -9,14 +9,14 @@ from typing import NamedTuple
 
 from tests.support.days import DAY
 from tests.support.deals import machines
-from wizard.flow.edits import ShownProject, complete_edit
-from wizard.flow.offer.grid import grid_rows
-from wizard.flow.offer.subscription_prices import list_amount
+from wizard.choices.edits import ShownProject, complete_edit
 from wizard.flow.offers import make_offer
 from wizard.flow.sizing import Sizer
 from wizard.model.inputs.project import Project
 from wizard.model.parts.catalogue import Catalogue, Drive
 from wizard.model.results.line_keys import base_key
+from wizard.offer.editing.grid import grid_rows
+from wizard.offer.items.subscription_prices import list_amount
 from wizard.persistence.projects import plain_project, project_from_plain
 from wizard.persistence.versions import content_version
 

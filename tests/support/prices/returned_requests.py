@@ -3,10 +3,10 @@
 import csv
 import io
 
+from wizard.documents.data_files.request_files import RequestRow, request_csv
 from wizard.documents.offer.document import offer_source
-from wizard.documents.request_files import RequestRow, request_csv
-from wizard.importers.server_quote import open_quote
 from wizard.model.values.text import ENGLISH
+from wizard.prices.reading.server_quote import open_quote
 
 _FIELDS = (*RequestRow._fields, "price", "valid_until", "remark")
 

@@ -7,12 +7,12 @@ from functools import cache
 from tests.support.days import DAY
 from tests.support.paths import DATA
 from wizard.documents.proofs.collect import collect_proofs
-from wizard.flow.offer.position_edits import change_terms
 from wizard.flow.offers import make_offer
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.inputs.project import Project
 from wizard.model.inputs.tender import Answer, Proof, Requirement, RequirementCell
-from wizard.tender.answers import propose_answer
+from wizard.offer.items.position_edits import change_terms
+from wizard.tender.answering.answers import propose_answer
 
 PROJECT = Project.model_validate(
     {

@@ -8,9 +8,9 @@ import xlsxwriter
 
 from tests.support.days import DAY
 from tests.support.prices.purchases import with_orderable_parts
-from wizard.flow.export.preparing import build_full_offer
 from wizard.flow.sizing import bundled_sizer
 from wizard.persistence.projects import read_project
+from wizard.sending.preparing import build_full_offer
 
 SIZER = bundled_sizer()
 PROJECT = read_project(Path("tests/data/deals/vmware-replacement.json"))
@@ -60,10 +60,10 @@ def write_buyer_workbook(path):
 @cache
 def sizer_with_firm_prices():
     """Return a sizer with firm prices; the bundled prices are indicative and cannot be binding."""
-    from wizard.flow.prices.price_list_import import with_prices
     from wizard.flow.sizing import Sizer
     from wizard.persistence.catalogues import bundled_catalogue
     from wizard.persistence.rulebook import bundled_rulebook
+    from wizard.prices.price_lists.price_list_import import with_prices
 
     catalogue = bundled_catalogue()
     firm = {

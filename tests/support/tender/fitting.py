@@ -5,11 +5,11 @@ from __future__ import annotations
 from pathlib import Path
 
 from tests.support.days import DAY
-from wizard.flow.offer.position_edits import change_terms
 from wizard.flow.offers import make_offer
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.inputs.project import Project
 from wizard.model.sales.offer import Offer
+from wizard.offer.items.position_edits import change_terms
 
 EMPTY = Project.model_validate({"format": "rackwright-project/1"})
 PRESCRIBED = ("4 Server", "2 Prozessoren je Server", "mind. 16 Kerne je Prozessor", "mind. 512 GB RAM je Server")

@@ -1,7 +1,7 @@
 """Links between a requirement and a figure, as project files store them."""
 
 from wizard.model.inputs.tender import FigureLink
-from wizard.tender.figure_links import figure_name
+from wizard.tender.answering.figure_links import figure_name
 
 
 def link_to(proof, comparison, value):

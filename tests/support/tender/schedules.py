@@ -6,13 +6,13 @@ import openpyxl
 from openpyxl.styles import Protection
 
 from tests.support.days import DAY
-from wizard.flow.offer.position_edits import change_terms
 from wizard.flow.offers import make_offer
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.inputs.project import Project
 from wizard.model.values.text import ENGLISH
-from wizard.tender.answered_list import fill_requirement_list
-from wizard.tender.importer.read import file_sheets
+from wizard.offer.items.position_edits import change_terms
+from wizard.tender.bid.answered_list import fill_requirement_list
+from wizard.tender.reading.read import file_sheets
 from wizard.tender.schedule.pricing import price_schedule
 from wizard.tender.schedule.reader import read_schedule
 from wizard.tender.schedule.writer import schedule_numbers

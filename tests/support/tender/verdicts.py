@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from tests.support.tender.answers import PROJECT, proofs
 from wizard.model.inputs.tender import Answer, RequirementList
-from wizard.tender.answers import apply_bidder_answers, propose_answer
+from wizard.tender.answering.answers import apply_bidder_answers, propose_answer
 
 
 def verdict(answer: Answer) -> str:

@@ -14,15 +14,8 @@ from typing import Any
 
 from tests.support.documents import once, sample
 from wizard.documents.pdfium import exclusive_pdfium
-from wizard.flow.costs.yearly_costs import calculate_yearly_costs
-from wizard.flow.export.branding import BrandingService
-from wizard.flow.export.conflicts import SaveConflict
-from wizard.flow.export.copies import CopyChoice
-from wizard.flow.export.revisions import freeze_revision
 from wizard.flow.export_options import Order
-from wizard.flow.offer.defaults import running_defaults
-from wizard.flow.prices.service import CatalogueService
-from wizard.flow.project.opening import open_project, open_project_file
+from wizard.flow.opening import open_project, open_project_file
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.imported.inventory import AuditEntry, Excluded, Guest, Hosts, Inventory, SourceFile, Totals
 from wizard.model.inputs.brand import Brand
@@ -33,11 +26,18 @@ from wizard.model.sales.offer import Offer
 from wizard.model.values.faults import Fault, InputFault
 from wizard.model.values.text import Language, Text
 from wizard.model.values.units import GIB
+from wizard.offer.business_case.yearly_costs import calculate_yearly_costs
+from wizard.offer.defaults import running_defaults
 from wizard.persistence.languages import LANGUAGES, language
 from wizard.persistence.projects import write_project
 from wizard.persistence.rulebook import bundled_rulebook
 from wizard.persistence.sent_files import restore_sent_files
+from wizard.prices.catalogue.service import CatalogueService
 from wizard.process import run_in_process
+from wizard.sending.branding import BrandingService
+from wizard.sending.copies import CopyChoice
+from wizard.sending.revisions import freeze_revision
+from wizard.sending.save_conflicts import SaveConflict
 from wizard.tender.service import TenderService
 from wizard.ui.files.dialogs import ConflictChoice, Dialogs, UnsavedChoice
 from wizard.ui.runtime.worker import repaint_while

@@ -18,13 +18,13 @@ from tests.support.documents import sample
 from tests.support.documents.reading import pdf_pages
 from tests.support.ui.guide_pictures import GUIDE_PICTURES_FOLDER, guide_pictures
 from wizard.assets import AssetKind, asset_folder
-from wizard.flow.export.preparing import build_full_offer
-from wizard.flow.export.revisions import freeze_revision
 from wizard.flow.quoting import Paper, file_content
-from wizard.flow.self_assessment.result import with_self_assessment
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.values.text import Text
 from wizard.persistence.languages import language
+from wizard.self_assessment.result import with_self_assessment
+from wizard.sending.preparing import build_full_offer
+from wizard.sending.revisions import freeze_revision
 from wizard.ui.theme import Theme
 
 SAMPLES_FOLDER: Final = asset_folder(AssetKind.MANUAL) / "samples"

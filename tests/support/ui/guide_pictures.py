@@ -24,12 +24,12 @@ from tests.support.ui.waiting import wait_while
 from wizard import app
 from wizard.assets import AssetKind, asset_folder
 from wizard.documents.drawings.scene import Label
-from wizard.flow.guided.steps import StepId
-from wizard.flow.inventory.pasting import PastedTable
-from wizard.flow.project.examples import sample_files
 from wizard.flow.sizing import bundled_sizer
+from wizard.flow.steps import StepId
+from wizard.inventory.pasting import PastedTable
 from wizard.model.inputs.answers import with_answers
 from wizard.persistence.languages import language
+from wizard.project.examples import sample_files
 from wizard.ui.drill.tool import DrillTool
 from wizard.ui.prices.tool import PricesTool
 from wizard.ui.shell.window import MainWindow

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.support.importers.books import VINFO_HEADER, guest_row, write_workbook
+from tests.support.inventory.books import VINFO_HEADER, guest_row, write_workbook
 
 
 @pytest.fixture

@@ -8,7 +8,7 @@ from tests.support.days import DAY
 from tests.support.ui.at_configurator import open_rows
 from tests.support.ui.fakes import Answers
 from wizard.app import build_services
-from wizard.flow.guided.steps import StepId
+from wizard.flow.steps import StepId
 from wizard.ui.pages.design import RecommendationPage
 
 

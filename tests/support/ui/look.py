@@ -23,7 +23,7 @@ from tests.support.ui.person import wait_for_pending_steps
 from tests.support.ui.screenshots import wait_for_assessment
 from tests.support.ui.tool_scenes import show_tool_states
 from tests.support.ui.window_scenes import show_overlays, show_step_views
-from wizard.flow.guided.steps import shown_steps
+from wizard.flow.steps import shown_steps
 from wizard.persistence.languages import language
 from wizard.ui import theme
 from wizard.ui.shell.rail import StepButton

@@ -6,9 +6,9 @@ from PySide6.QtWidgets import QLabel, QLineEdit
 
 from tests.support.ui.at_offer import click_tab, current_offer_page
 from tests.support.ui.person import Person
-from wizard.flow.guided.steps import StepId
-from wizard.flow.offer.grid import GridRow
+from wizard.flow.steps import StepId
 from wizard.model.inputs.project import Project
+from wizard.offer.editing.grid import GridRow
 from wizard.ui.offer.items.grid_model import COLUMN_NUMBERS
 from wizard.ui.offer.items.tab import PricesTab
 

@@ -14,13 +14,13 @@ from tests.support.days import DAY
 from tests.support.ui.at_offer import click_tab
 from tests.support.ui.offer_page import items_tab
 from tests.support.ui.person import Person
-from wizard.flow.export.preparing import build_full_offer
-from wizard.flow.offer.grid_headings import HeadingRow
 from wizard.flow.quoting import file_content
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.inputs.project import Project
 from wizard.model.sales.offer import OfferView
+from wizard.offer.editing.grid_headings import HeadingRow
 from wizard.persistence.languages import language
+from wizard.sending.preparing import build_full_offer
 from wizard.ui.offer.items.grid_model import SUM_COLUMNS
 
 

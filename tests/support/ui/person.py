@@ -14,8 +14,10 @@ from shiboken6 import isValid
 
 from tests.support.ui.fakes import Answers
 from tests.support.ui.waiting import finish_layouts, wait_while
-from wizard.flow.guided.steps import StepId, shown_step
+from wizard.flow.steps import StepId, shown_step
 from wizard.ui.branding.tool import BrandingTool
+from wizard.ui.current_setup.bases import SizingBases
+from wizard.ui.current_setup.witness import WITNESS_HOSTS, WitnessField
 from wizard.ui.offer.documents.prices import PricesRow
 from wizard.ui.prices.tool import PricesTool
 from wizard.ui.rules.standard import RuleWaivers
@@ -24,8 +26,6 @@ from wizard.ui.rules.tool import RulesTool
 from wizard.ui.runtime.scheduler import StepScheduler
 from wizard.ui.shell.rail import StepButton
 from wizard.ui.shell.window import MainWindow
-from wizard.ui.today.bases import SizingBases
-from wizard.ui.today.witness import WITNESS_HOSTS, WitnessField
 from wizard.ui.widgets.collapsible import LinkedSection, closed_sections_around
 from wizard.ui.widgets.fields.form import FormField
 from wizard.ui.widgets.fields.project_fields import FoldedSection

@@ -21,7 +21,7 @@ from tests.support.ui.person import has_pending_steps, wait_for_pending_steps
 from tests.support.ui.tool_scenes import show_tool_states
 from tests.support.ui.waiting import wait_while
 from tests.support.ui.window_scenes import show_overlays, show_step_views
-from wizard.flow.guided.steps import StepId, new_project, shown_steps
+from wizard.flow.steps import StepId, new_project, shown_steps
 from wizard.model.inputs.project import Project
 from wizard.persistence.languages import language
 from wizard.persistence.projects import read_project

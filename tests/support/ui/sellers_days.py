@@ -22,19 +22,19 @@ from tests.support.features import project_data
 from tests.support.ui.fakes import Answers
 from tests.support.ui.waiting import has_background_work, wait_while
 from wizard import app
-from wizard.flow.export.revisions import freeze_revision
-from wizard.flow.guided.steps import StepId
-from wizard.flow.offer.currency import change_currency
-from wizard.flow.offer.position_edits import change_terms
+from wizard.flow.steps import StepId
 from wizard.model.inputs.answers import with_answers
 from wizard.model.inputs.offer_terms import OfferCurrency
 from wizard.model.inputs.project import Project
 from wizard.model.parts.catalogue import Cpu, Drive, MemoryModule, Platform, Subscription, Switch
 from wizard.model.values.exchange import ExchangeRate, ExchangeRates
 from wizard.model.values.text import ENGLISH, Text
+from wizard.offer.currency import change_currency
+from wizard.offer.items.position_edits import change_terms
 from wizard.persistence.catalogues import write_catalogue
 from wizard.persistence.home import recovery_files, recovery_folder
 from wizard.persistence.settings import update_settings
+from wizard.sending.revisions import freeze_revision
 from wizard.ui.files.dialogs import UnsavedChoice
 from wizard.ui.widgets.fields.budget import budget_accessor
 

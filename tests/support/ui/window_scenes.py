@@ -14,14 +14,14 @@ from shiboken6 import isValid
 from tests.support.documents import sample
 from tests.support.ui.person import has_pending_steps
 from tests.support.ui.waiting import wait_while
-from wizard.flow.configurator.pin_scope import with_pins
-from wizard.flow.guided.steps import StepId
-from wizard.flow.inventory.pasting import PastedTable
-from wizard.flow.project.site_layout import with_site_layout
+from wizard.choices.configurator.pin_scope import with_pins
+from wizard.flow.steps import StepId
+from wizard.inventory.pasting import PastedTable
 from wizard.model.values.text import Text
 from wizard.persistence.faults import FileFault
 from wizard.persistence.projects import read_project
 from wizard.persistence.recovery import RecoveryCopy
+from wizard.project.site_layout import with_site_layout
 from wizard.ui.files.autosave import OrphanedAutosave
 from wizard.ui.files.dialogs import Dialogs
 from wizard.ui.files.list_dialog import ImportReviewDialog
@@ -40,9 +40,7 @@ from wizard.ui.widgets.glossary import GlossaryButton, GlossaryPopup
 
 _PINS = {"nodes_per_site": 5, "memory_per_node": "768 GiB"}
 _SAVED_AT = datetime(2026, 11, 22, 9, 41, 7, tzinfo=UTC)
-_TRACEBACK = (
-    'Traceback (most recent call last):\n  File "wizard/flow/guided/steps.py", line 41, in problems\nKeyError: 4'
-)
+_TRACEBACK = 'Traceback (most recent call last):\n  File "wizard/flow/steps.py", line 41, in problems\nKeyError: 4'
 _INVALID_PROJECT = (
     b'{"format": "rackwright-project/1", "sites": [{"name": ""}], "workload": {"groups": [{"count": -4}]}}'
 )

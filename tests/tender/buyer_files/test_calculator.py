@@ -9,7 +9,7 @@ from openpyxl.worksheet.table import Table, TableColumn
 from tests.support.tender.schedules import HEADER, filled_content, priced, read_form, stored_values, write_form
 from wizard.tender.buyer_files.calculator import Amount, Calculator, CellId
 from wizard.tender.buyer_files.formula_tree import UnknownFormulaError
-from wizard.tender.importer.read import file_sheets
+from wizard.tender.reading.read import file_sheets
 from wizard.tender.schedule.cells import read_cells
 
 SHEET = "Buyer's lot"

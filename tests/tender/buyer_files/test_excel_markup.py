@@ -18,16 +18,16 @@ from tests.support.documents.excel_markup import (
 from tests.support.tender.schedules import HEADER, read_form, town_rows, write_form
 from wizard.documents.in_place import editor
 from wizard.documents.in_place.sheet_xml import cell_name
-from wizard.importers.price_list import open_price_list
-from wizard.importers.read_inventory import import_files
+from wizard.inventory.read_inventory import import_files
 from wizard.model.inputs.tender import Answer
 from wizard.model.values.faults import FileFault
 from wizard.model.values.text import ENGLISH
-from wizard.tender.answered_list import fill_requirement_list
+from wizard.prices.reading.price_list import open_price_list
+from wizard.tender.bid.answered_list import fill_requirement_list
 from wizard.tender.buyer_files.calculator import Calculator, CellId
 from wizard.tender.buyer_files.formula_tree import UnknownFormulaError
 from wizard.tender.buyer_files.workbook_writer import SheetNumbers, fill_workbook
-from wizard.tender.importer.read import file_sheets, open_requirements
+from wizard.tender.reading.read import file_sheets, open_requirements
 from wizard.tender.schedule.cells import read_cells
 
 EMPTY_RESULT = '<sheetData><row r="1"><c r="A1"/><c r="B1" t="str"><f>IF(A1="","",A1*2)</f><v/></c></row></sheetData>'

@@ -5,8 +5,8 @@ from decimal import Decimal
 import pytest
 
 from tests.support.tender.small_forms import BID, assign, decide, form_of, schedule_of
-from wizard.flow.offer.position_edits import add_position
 from wizard.model.values.faults import InputFault
+from wizard.offer.items.position_edits import add_position
 from wizard.tender.schedule import choices
 from wizard.tender.schedule.checks import schedule_blockers, schedule_tasks
 

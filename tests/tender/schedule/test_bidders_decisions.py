@@ -21,8 +21,8 @@ from tests.support.tender.small_forms import (
     write_sheets,
     written,
 )
-from wizard.flow.offer.position_edits import add_position, change_terms
 from wizard.model.values.faults import InputFault
+from wizard.offer.items.position_edits import add_position, change_terms
 from wizard.tender.schedule import choices
 from wizard.tender.schedule.checks import rounding_note, total_lines
 from wizard.tender.schedule.pricing import price_schedule

@@ -19,7 +19,7 @@ from tests.support.tender.small_forms import (
     write_sheets,
     written,
 )
-from wizard.flow.offer.position_edits import add_position, change_terms
+from wizard.offer.items.position_edits import add_position, change_terms
 from wizard.tender.schedule.choices import can_type_price
 from wizard.tender.schedule.tax import describe_other_tax
 from wizard.tender.schedule.use import use_schedule

@@ -14,9 +14,9 @@ from tests.support.tender.generated_forms import STATEMENTS, add_statement, add_
 from tests.support.tender.schedules import PROJECT, filled_content, priced, read_form, stored_values, write_form
 from wizard.documents.in_place.formulas import parse_range
 from wizard.documents.in_place.sheet_xml import cell_name
-from wizard.flow.offer.position_edits import change_terms
-from wizard.tender.importer.read import file_sheets, open_requirements
+from wizard.offer.items.position_edits import change_terms
 from wizard.tender.opening import with_schedule
+from wizard.tender.reading.read import file_sheets, open_requirements
 from wizard.tender.schedule import choices
 from wizard.tender.schedule.checks import schedule_blockers, schedule_tasks
 from wizard.tender.schedule.empty_cells import describe_empty_cells

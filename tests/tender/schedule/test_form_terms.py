@@ -17,8 +17,8 @@ from tests.support.tender.small_forms import (
     write_sheets,
     written,
 )
-from wizard.flow.offer.position_edits import change_terms
-from wizard.tender.importer.read import file_sheets
+from wizard.offer.items.position_edits import change_terms
+from wizard.tender.reading.read import file_sheets
 from wizard.tender.schedule import choices
 from wizard.tender.schedule.checks import describe_other_currency, schedule_blockers, schedule_tasks
 from wizard.tender.schedule.line_texts import line_tasks

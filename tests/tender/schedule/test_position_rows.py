@@ -15,7 +15,7 @@ from tests.support.tender.small_forms import (
     write_sheets,
     written,
 )
-from wizard.tender.importer.read import file_sheets
+from wizard.tender.reading.read import file_sheets
 from wizard.tender.schedule.empty_cells import describe_empty_cells
 from wizard.tender.schedule.reader import read_schedule
 

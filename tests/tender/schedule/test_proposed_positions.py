@@ -4,8 +4,8 @@ import pytest
 
 from tests.support.deals import deal_of
 from tests.support.tender.small_forms import BID, HEAD, WHOLE_BID, assign, contents, form_of
-from wizard.flow.offer.position_edits import add_position
 from wizard.model.inputs.answers import with_answers
+from wizard.offer.items.position_edits import add_position
 from wizard.tender.schedule.proposal import heading_for
 
 DESIGN = with_answers(WHOLE_BID, {"offer.positions": []})

@@ -25,7 +25,7 @@ from tests.support.tender.schedules import (
     write_form,
     write_town_form,
 )
-from wizard.flow.offer.position_edits import change_terms
+from wizard.offer.items.position_edits import change_terms
 from wizard.persistence.projects import read_project, write_project
 
 LIST = [["Nr.", "Anforderung", "Art", "Erfüllt"], [1, "Mindestens 3 Server", "A"]]

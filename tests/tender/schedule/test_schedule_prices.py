@@ -20,10 +20,10 @@ from tests.support.tender.schedules import (
     write_form,
     write_town_form,
 )
-from wizard.flow.offer.position_edits import change_group, change_position, change_terms
 from wizard.model.inputs.answers import with_answer
 from wizard.model.values.faults import InputFault
 from wizard.model.values.money import to_cents
+from wizard.offer.items.position_edits import change_group, change_position, change_terms
 from wizard.tender.schedule import choices
 from wizard.tender.schedule.checks import describe_problem, rounding_note, schedule_blockers, schedule_tasks
 

@@ -4,7 +4,7 @@ import pytest
 
 from tests.support.tender.schedules import HEADER, TOWN_POSITIONS, read_form, town_rows, write_form, write_town_form
 from wizard.tender.buyer_files.formula_tree import MAX_NESTING
-from wizard.tender.importer.schedule_columns import MAX_ROWS
+from wizard.tender.reading.schedule_columns import MAX_ROWS
 from wizard.tender.schedule.checks import refusal_tasks
 
 

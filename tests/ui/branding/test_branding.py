@@ -20,13 +20,13 @@ from tests.support.ui.at_offer import EXAMPLE
 from tests.support.ui.person import Person
 from wizard import app
 from wizard.assets import AssetKind, asset_folder
-from wizard.flow.export.branding import BrandingService
-from wizard.flow.project.answers import validated_copy
 from wizard.model.inputs.brand import Brand
 from wizard.persistence import files
 from wizard.persistence.brands import configured_brand, read_brand
 from wizard.persistence.projects import read_project
 from wizard.persistence.settings import read_settings
+from wizard.project.answers import validated_copy
+from wizard.sending.branding import BrandingService
 from wizard.ui.branding.tool import BrandingTool
 from wizard.ui.files.dialogs import UnsavedChoice
 

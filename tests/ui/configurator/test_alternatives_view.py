@@ -9,11 +9,11 @@ import pytest
 from PySide6.QtWidgets import QCheckBox
 
 from tests.support.days import DAY
-from tests.support.flow.options import with_three_options
+from tests.support.offers.options import with_three_options
 from tests.support.ui.at_configurator import open_detail
 from tests.support.ui.fakes import Answers
 from wizard.app import build_services
-from wizard.flow.guided.steps import StepId
+from wizard.flow.steps import StepId
 from wizard.model.inputs.answers import with_answer
 from wizard.model.values.text import Text
 

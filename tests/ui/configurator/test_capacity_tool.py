@@ -12,7 +12,7 @@ from PySide6.QtWidgets import QComboBox
 from tests.support.ui.person import Person
 from tests.support.ui.waiting import wait_while
 from wizard.app import build_services
-from wizard.flow.guided.steps import StepId
+from wizard.flow.steps import StepId
 from wizard.ui.configurator.capacity_calculator import CapacityTool
 
 pytestmark = pytest.mark.slow

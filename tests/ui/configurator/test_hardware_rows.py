@@ -4,7 +4,7 @@ import pytest
 from PySide6.QtWidgets import QPushButton
 
 from tests.support.features import project_with
-from tests.support.flow.configurator import example, size
+from tests.support.offers.configurator import example, size
 from tests.support.ui.journey import person, show, show_rows  # noqa: F401 - a fixture
 from wizard.model.values.units import GIB
 

@@ -6,15 +6,15 @@ from PySide6.QtCore import QRect
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication, QCheckBox, QPushButton, QStyleOptionComboBox, QToolButton
 
-from tests.support.flow.configurator import example
+from tests.support.offers.configurator import example
 from tests.support.ui.at_configurator import blocker_texts, open_detail, wait_for_prices
 from tests.support.ui.inventory_file import inventory  # noqa: F401 - a fixture
 from tests.support.ui.journey import (
     person,  # noqa: F401 - a fixture
     show,
 )
-from wizard.flow.configurator.rows import design_values
-from wizard.flow.guided.steps import StepId
+from wizard.choices.configurator.rows import design_values
+from wizard.flow.steps import StepId
 from wizard.model.parts.topology import Topology
 from wizard.ui.shell import result_announcer
 

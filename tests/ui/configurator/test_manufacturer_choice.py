@@ -10,11 +10,11 @@ from tests.support.days import DAY
 from tests.support.deals import deal_of
 from tests.support.ui.at_configurator import wait_for_prices
 from tests.support.ui.person import wait_while
-from wizard.flow.guided.steps import StepId
-from wizard.flow.offer.grid import enter_in_row, grid_rows
-from wizard.flow.project.manufacturer import USUAL_MANUFACTURER_SETTING
+from wizard.flow.steps import StepId
 from wizard.model.inputs.answers import with_answers
 from wizard.model.values.text import Text
+from wizard.offer.editing.grid import enter_in_row, grid_rows
+from wizard.project.manufacturer import USUAL_MANUFACTURER_SETTING
 from wizard.ui.configurator.manufacturer_choice import ManufacturerChoice
 
 pytestmark = pytest.mark.slow

@@ -6,12 +6,12 @@ from PySide6.QtWidgets import QAbstractButton, QComboBox, QLineEdit, QPushButton
 from tests.support.deals import deal_of
 from tests.support.documents.scenes import labels_of
 from tests.support.engine.equal_vms import plain_project
-from tests.support.flow.configurator import example
+from tests.support.offers.configurator import example
 from tests.support.ui.at_configurator import open_rows, wait_for_prices
 from tests.support.ui.journey import person, show  # noqa: F401 - a fixture
 from tests.support.ui.waiting import wait_while
-from wizard.flow.configurator.rows import HARDWARE_ROWS
-from wizard.flow.guided.steps import StepId
+from wizard.choices.configurator.rows import HARDWARE_ROWS
+from wizard.flow.steps import StepId
 from wizard.model.inputs.answers import with_answer
 from wizard.model.values.text import Text
 from wizard.ui.configurator.notices import NoticeRow

@@ -21,14 +21,14 @@ from tests.support.ui.at_configurator import (
 )
 from tests.support.ui.person import Person
 from wizard.app import build_services
-from wizard.flow.configurator.pin_scope import with_pins
-from wizard.flow.configurator.tabs import is_own_design
-from wizard.flow.guided.steps import StepId
-from wizard.flow.project.answers import with_answer
+from wizard.choices.configurator.pin_scope import with_pins
+from wizard.choices.configurator.tabs import is_own_design
+from wizard.flow.steps import StepId
 from wizard.model.inputs.standard import DESIGN_STANDARDS, STANDARD_SUMMARIES
 from wizard.model.inputs.workload import Workload
 from wizard.model.values.text import Text
 from wizard.persistence.projects import read_project
+from wizard.project.answers import with_answer
 from wizard.ui.state import step_status
 
 pytestmark = pytest.mark.slow

@@ -3,9 +3,9 @@
 import pytest
 
 from tests.support.engine.two_pools import two_pool_project
-from tests.support.flow.configurator import example
+from tests.support.offers.configurator import example
 from tests.support.ui.journey import person, show  # noqa: F401 - a fixture
-from wizard.flow.guided.steps import StepId
+from wizard.flow.steps import StepId
 
 pytestmark = pytest.mark.slow
 

@@ -18,8 +18,8 @@ from tests.support.ui.person import Person
 from tests.support.ui.waiting import wait_while
 from wizard.app import build_services
 from wizard.documents.drawings.system.picture import site_number
-from wizard.flow.guided.steps import StepId
-from wizard.flow.results.drill import build_drill
+from wizard.flow.drill import build_drill
+from wizard.flow.steps import StepId
 from wizard.model.inputs.answers import with_answers
 from wizard.model.results.failures import ASSUMED_CABLING_NOTICE
 from wizard.persistence.projects import read_project

@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.support.importers.cluster_files import import_existing, write_cluster_files
+from tests.support.inventory.cluster_files import import_existing, write_cluster_files
 from tests.support.ui.dropping import drop_files
 from wizard.app import build_services
 

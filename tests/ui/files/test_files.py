@@ -15,12 +15,12 @@ from PySide6.QtWidgets import QApplication, QMessageBox, QPushButton
 from tests.support.documents import sample
 from tests.support.ui import fakes
 from tests.support.ui.person import Person
-from wizard.flow.guided.steps import StepId
-from wizard.flow.offer.position_edits import change_terms
+from wizard.flow.steps import StepId
 from wizard.model.inputs.project import Project
 from wizard.model.results.assessment import Assessment
 from wizard.model.values.faults import InputFault
 from wizard.model.values.text import Text
+from wizard.offer.items.position_edits import change_terms
 from wizard.persistence.projects import read_project, write_project
 from wizard.persistence.pseudonyms import read_pseudonym_key
 from wizard.ui.files.dialogs import Dialogs, UnsavedChoice

@@ -19,8 +19,7 @@ from tests.support.ui.at_offer import open_documents
 from tests.support.ui.fakes import Answers
 from wizard import app
 from wizard.flow.drafts.files import size_draft
-from wizard.flow.guided.steps import StepId
-from wizard.flow.self_assessment.choosing import price_choice
+from wizard.flow.steps import StepId
 from wizard.model.inputs.answers import with_answers
 from wizard.model.results.change_pricing import Change
 from wizard.model.values.faults import InputFault
@@ -28,6 +27,7 @@ from wizard.model.values.text import Text
 from wizard.persistence.catalogues import write_catalogue
 from wizard.persistence.projects import read_project, write_project
 from wizard.persistence.settings import update_settings
+from wizard.self_assessment.choosing import price_choice
 from wizard.ui.files.dialogs import Dialogs, UnsavedChoice
 from wizard.ui.runtime.worker import MAX_SYNCHRONOUS_ROWS
 

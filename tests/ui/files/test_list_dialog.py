@@ -10,14 +10,14 @@ from pathlib import Path
 import pytest
 from PySide6.QtWidgets import QComboBox, QLabel, QPushButton
 
-from tests.support.importers.books import Rows, write_workbook
-from tests.support.importers.list_variants import LIST_VARIANTS, write_list
-from tests.support.importers.marked_list import MARKED_LIST
+from tests.support.inventory.books import Rows, write_workbook
+from tests.support.inventory.list_variants import LIST_VARIANTS, write_list
+from tests.support.inventory.marked_list import MARKED_LIST
 from tests.support.ui.dropping import drop_files
 from tests.support.ui.list_review import click_named_button, is_review_dialog_open, select_column_meaning
 from tests.support.ui.person import Person
 from wizard.app import build_services
-from wizard.flow.guided.steps import StepId, new_project
+from wizard.flow.steps import StepId, new_project
 from wizard.model.values.text import Text
 from wizard.model.values.units import GIB
 from wizard.persistence.settings import read_settings

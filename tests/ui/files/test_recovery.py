@@ -18,7 +18,7 @@ from PySide6.QtWidgets import QPushButton
 from tests.support.documents import sample
 from tests.support.ui import fakes
 from tests.support.ui.person import Person
-from wizard.flow.guided.steps import StepId
+from wizard.flow.steps import StepId
 from wizard.model.inputs.project import Project
 from wizard.model.results.assessment import Assessment
 from wizard.persistence.faults import SaveFault

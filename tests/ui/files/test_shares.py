@@ -10,8 +10,6 @@ from tests.support.shares import bound_by_permissions, hanging, refusing
 from tests.support.ui.fakes import Answers
 from tests.support.ui.waiting import return_to, wait_while
 from wizard import app
-from wizard.flow.export.branding import BrandingService
-from wizard.flow.prices.service import CatalogueService
 from wizard.model.inputs.answers import with_answers
 from wizard.model.inputs.brand import Brand
 from wizard.model.values.text import Text
@@ -19,6 +17,8 @@ from wizard.persistence.brands import replace_brand
 from wizard.persistence.catalogues import bundled_catalogue
 from wizard.persistence.projects import write_project
 from wizard.persistence.settings import update_settings
+from wizard.prices.catalogue.service import CatalogueService
+from wizard.sending.branding import BrandingService
 from wizard.ui.branding.tool import BrandingTool
 from wizard.ui.files.dialogs import Dialogs, UnsavedChoice
 from wizard.ui.shell.window import MainWindow

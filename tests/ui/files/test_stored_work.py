@@ -15,9 +15,7 @@ from tests.support.ui.fakes import Answers
 from tests.support.ui.prices_tool import edit_part_cell, open_prices_tool
 from tests.support.ui.waiting import return_to, wait_while
 from wizard import app, cli
-from wizard.flow.export.branding import BrandingService
-from wizard.flow.guided.steps import StepId
-from wizard.flow.prices.service import CatalogueService
+from wizard.flow.steps import StepId
 from wizard.model.inputs.answers import with_answers
 from wizard.model.inputs.brand import Brand, BrandFile
 from wizard.model.values.text import Text
@@ -26,6 +24,8 @@ from wizard.persistence.catalogues import read_catalogue
 from wizard.persistence.home import settings_path
 from wizard.persistence.projects import read_project
 from wizard.persistence.settings import read_settings
+from wizard.prices.catalogue.service import CatalogueService
+from wizard.sending.branding import BrandingService
 from wizard.ui.branding.tool import BrandingTool
 from wizard.ui.files.dialogs import UnsavedChoice
 from wizard.ui.offer.catalogue_change import save_catalogue_change

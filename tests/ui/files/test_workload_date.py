@@ -5,10 +5,10 @@ from datetime import date
 import pytest
 
 from tests.support.days import DAY
-from wizard.flow.export.revisions import freeze_revision
-from wizard.flow.guided.steps import StepId
+from wizard.flow.steps import StepId
 from wizard.model.values.text import ENGLISH
 from wizard.persistence.projects import read_project
+from wizard.sending.revisions import freeze_revision
 
 pytestmark = pytest.mark.slow
 

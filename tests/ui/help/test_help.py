@@ -25,11 +25,11 @@ from tests.support.ui.guide_pictures import (
 from tests.support.ui.person import Person
 from wizard import __version__, app
 from wizard.assets import AssetKind, asset_folder
-from wizard.flow.guided.glossary import load_glossary, terms_in_templates
-from wizard.flow.guided.steps import WIZARD_STEPS, StepId
+from wizard.flow.steps import WIZARD_STEPS, StepId
 from wizard.persistence.catalogues import bundled_catalogue
 from wizard.persistence.languages import language
 from wizard.ui.help.guide import GUIDE_PAGES, GUIDE_PARTS
+from wizard.ui.text.glossary import load_glossary, terms_in_templates
 from wizard.ui.theme import BASE_PIXELS, Theme, font
 from wizard.ui.widgets.glossary import GlossaryButton, GlossaryPopup
 from wizard.ui.widgets.results.explanation import ExplanationPopup

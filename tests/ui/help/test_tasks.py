@@ -15,7 +15,7 @@ from tests.support.ui import fakes
 from tests.support.ui.at_offer import enter_company
 from tests.support.ui.person import Person
 from wizard.app import build_services
-from wizard.flow.guided.steps import StepId
+from wizard.flow.steps import StepId
 from wizard.model.parts.topology import Topology
 from wizard.ui.files.dialogs import UnsavedChoice
 from wizard.ui.prices.tool import PricesTool

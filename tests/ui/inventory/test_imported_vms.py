@@ -4,9 +4,9 @@ import pytest
 from PySide6.QtGui import QAction
 from PySide6.QtWidgets import QPushButton
 
-from tests.support.importers.imported_projects import draft_project
-from tests.support.importers.small_estate import estate, group_of
-from wizard.flow.guided.steps import StepId
+from tests.support.inventory.imported_projects import draft_project
+from tests.support.inventory.small_estate import estate, group_of
+from wizard.flow.steps import StepId
 from wizard.model.inputs.stored_inventory import ImportNote
 from wizard.ui.inventory.import_report import ImportReport
 

@@ -5,11 +5,11 @@ from __future__ import annotations
 import pytest
 
 from tests.support.documents import sample
-from wizard.flow.project.answers import remove_sites, rename_site, with_answer
 from wizard.model.parts.servers import Server
 from wizard.model.values.text import ENGLISH
 from wizard.model.values.units import GIB
 from wizard.persistence.languages import language
+from wizard.project.answers import remove_sites, rename_site, with_answer
 from wizard.ui.text.equipment import DrivesCodec, PortsCodec
 from wizard.ui.text.parsers import INPUT_ERRORS, FieldCodec
 

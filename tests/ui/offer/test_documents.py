@@ -14,10 +14,10 @@ from tests.support.ui.at_offer import click_tab, current_offer_page, open_action
 from tests.support.ui.offer_page import edit_cell, items_tab
 from tests.support.ui.person import Person
 from tests.support.ui.waiting import wait_while
-from wizard.flow.guided.steps import StepId, new_project
-from wizard.flow.offer.position_edits import enter_value
-from wizard.flow.prices.part_edits import renew_subscription_prices
+from wizard.flow.steps import StepId, new_project
 from wizard.model.values.text import ENGLISH, Text
+from wizard.offer.items.position_edits import enter_value
+from wizard.prices.catalogue.part_edits import renew_subscription_prices
 from wizard.ui.offer.catalogue_change import save_catalogue_change
 from wizard.ui.offer.items.grid_model import COLUMN_NUMBERS
 

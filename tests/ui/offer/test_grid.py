@@ -5,7 +5,7 @@ from decimal import Decimal
 import pytest
 from PySide6.QtWidgets import QApplication, QCheckBox, QPushButton, QWidget
 
-from tests.support.flow.secrets import extract_all_texts
+from tests.support.offers.secrets import extract_all_texts
 from tests.support.prices.partner_files import partner_project
 from tests.support.ui.at_offer import click_tab, enter_company, open_documents
 from tests.support.ui.offer_page import add_item, edit_cell, items_tab, select_item, show_offer_page, total_text

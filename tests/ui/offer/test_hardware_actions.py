@@ -7,7 +7,7 @@ from PySide6.QtWidgets import QPushButton
 
 from tests.support.ui.offer_page import cell_text, choose_action, edit_cell, total_text
 from tests.support.ui.person import Person
-from wizard.flow.guided.steps import StepId
+from wizard.flow.steps import StepId
 
 pytestmark = pytest.mark.slow
 SERVERS, PROCESSORS, MEMORY = range(3)

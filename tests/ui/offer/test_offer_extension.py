@@ -3,7 +3,7 @@
 import pytest
 from PySide6.QtWidgets import QPushButton
 
-from tests.support.flow.extensions import CASES, SERVER, extension_project
+from tests.support.offers.extensions import CASES, SERVER, extension_project
 from tests.support.ui.at_offer import click_tab, current_offer_page
 from tests.support.ui.offer_page import edit_cell, show_offer_page
 from tests.support.ui.offer_totals import assert_totals_match_json, open_totals

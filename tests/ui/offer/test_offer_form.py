@@ -8,7 +8,7 @@ from PySide6.QtWidgets import QLabel, QPushButton
 
 from tests.support.ui.at_offer import enter_company, open_documents
 from tests.support.ui.person import Person
-from wizard.flow.offer.position_edits import change_terms
+from wizard.offer.items.position_edits import change_terms
 from wizard.ui.files.dialogs import Dialogs
 from wizard.ui.widgets.fields.form import FormField
 

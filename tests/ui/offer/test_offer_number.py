@@ -2,7 +2,7 @@
 
 import pytest
 
-from wizard.flow.guided.steps import StepId
+from wizard.flow.steps import StepId
 from wizard.ui.files.dialogs import UnsavedChoice
 
 pytestmark = pytest.mark.slow

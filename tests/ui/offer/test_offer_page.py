@@ -31,15 +31,15 @@ from tests.support.ui.offer_page import (
 from tests.support.ui.offer_totals import assert_totals_match_json
 from tests.support.ui.person import Person
 from wizard.checkpoint import checkpoint
-from wizard.documents.formatting import Formatter
-from wizard.documents.offer.bill import items_table
+from wizard.documents.offer.commercial.bill import items_table
 from wizard.documents.offer.document import offer_source
+from wizard.documents.wording.formatting import Formatter
 from wizard.flow.export_options import Order
-from wizard.flow.guided.steps import StepId
-from wizard.flow.offer.grid_headings import HeadingRow
 from wizard.flow.offers import make_offer
+from wizard.flow.steps import StepId
 from wizard.model.sales.offer import Offer
 from wizard.model.values.text import ENGLISH, Language
+from wizard.offer.editing.grid_headings import HeadingRow
 from wizard.ui.offer.items.grid_model import COLUMN_NUMBERS, GRID_COLUMNS
 
 OpenWindow = Callable[..., Person]

@@ -9,15 +9,15 @@ import pytest
 from PySide6.QtWidgets import QPushButton
 
 from tests.support.days import DAY
-from tests.support.flow.sent_examples import dearer_memory, sent_project
+from tests.support.offers.sent_examples import dearer_memory, sent_project
 from tests.support.ui.at_offer import EXAMPLE, open_documents
 from tests.support.ui.fakes import Answers, write_pdf
 from wizard.app import build_services
-from wizard.flow.export.revisions import freeze_revision
-from wizard.flow.guided.steps import StepId
-from wizard.flow.offer.position_edits import change_terms
+from wizard.flow.steps import StepId
 from wizard.model.values.text import ENGLISH
+from wizard.offer.items.position_edits import change_terms
 from wizard.persistence.projects import read_project
+from wizard.sending.revisions import freeze_revision
 
 pytestmark = pytest.mark.slow
 TODAY = date(2029, 3, 1)

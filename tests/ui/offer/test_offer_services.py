@@ -11,11 +11,11 @@ from tests.support.ui.at_offer import open_documents
 from tests.support.ui.offer_page import add_item, items_tab
 from tests.support.ui.offer_totals import edit_cell
 from tests.support.ui.person import Person
-from wizard.flow.configurator.keeping import pricer_of
-from wizard.flow.offer.position_edits import add_position
+from wizard.choices.configurator.keeping import pricer_of
 from wizard.model.inputs.answers import with_answer
 from wizard.model.results.change_pricing import Change
 from wizard.model.values.text import Text
+from wizard.offer.items.position_edits import add_position
 from wizard.ui.offer.items.grid_model import COLUMN_NUMBERS
 
 pytestmark = pytest.mark.slow

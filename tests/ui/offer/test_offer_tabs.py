@@ -5,7 +5,7 @@ from PySide6.QtWidgets import QPushButton
 
 from tests.support.ui.at_offer import EXAMPLE, current_offer_page
 from wizard.app import build_services
-from wizard.flow.guided.steps import StepId
+from wizard.flow.steps import StepId
 from wizard.persistence.projects import read_project
 from wizard.ui.offer.documents.tab import DocumentsTab
 

@@ -36,14 +36,14 @@ from tests.support.ui.offer_totals import (
 from tests.support.ui.person import Person, wait_while
 from tests.support.ui.waiting import has_background_work
 from wizard.documents.signing import SigningCertificate
-from wizard.flow.export.revision_changes import with_changes_since_revision
-from wizard.flow.offer.grid import all_rows
-from wizard.flow.offer.position_edits import add_position, change_terms
-from wizard.flow.project.answers import validated_copy
 from wizard.model.sales.running_costs import YearlyCosts
 from wizard.model.values.exchange import NO_RATES, ExchangeRate
 from wizard.model.values.text import Text
+from wizard.offer.editing.grid import all_rows
+from wizard.offer.items.position_edits import add_position, change_terms
 from wizard.persistence.projects import read_project
+from wizard.project.answers import validated_copy
+from wizard.sending.changes.revision_changes import with_changes_since_revision
 from wizard.ui.offer.items.grid_model import COLUMN_NUMBERS
 from wizard.ui.widgets.fields.form import FormField
 from wizard.ui.widgets.tables.sums import TotalsList

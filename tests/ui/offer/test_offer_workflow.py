@@ -7,10 +7,10 @@ from tests.support.deals import deal_of
 from tests.support.ui.at_offer import open_actions, open_documents, use_branding
 from tests.support.ui.person import Person
 from tests.support.ui.waiting import has_background_work, wait_while
-from wizard.flow.export.revisions import freeze_revision
-from wizard.flow.guided.steps import StepId
-from wizard.flow.project.answers import with_answer
+from wizard.flow.steps import StepId
 from wizard.model.values.text import ENGLISH, Text
+from wizard.project.answers import with_answer
+from wizard.sending.revisions import freeze_revision
 from wizard.ui.branding.tool import BrandingTool
 
 pytestmark = pytest.mark.slow

@@ -8,7 +8,7 @@ from tests.support.ui.at_offer import open_documents
 from tests.support.ui.fakes import Answers
 from tests.support.ui.person import wait_while
 from wizard.app import build_services
-from wizard.flow.guided.steps import StepId
+from wizard.flow.steps import StepId
 from wizard.ui.offer.documents.changes import RevisionsRow
 from wizard.ui.sites.table import SiteTable
 from wizard.ui.widgets.collapsible import LinkedSection

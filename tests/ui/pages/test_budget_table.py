@@ -8,7 +8,7 @@ from PySide6.QtWidgets import QApplication, QLabel
 
 from tests.support.deals import deal_of, with_budget
 from tests.support.ui.waiting import wait_while
-from wizard.flow.guided.steps import StepId
+from wizard.flow.steps import StepId
 
 pytestmark = pytest.mark.slow
 

@@ -13,7 +13,7 @@ from tests.support.ui.at_configurator import blocker_texts, configurator, open_d
 from tests.support.ui.person import Person
 from tests.support.ui.waiting import wait_while
 from wizard.app import build_services
-from wizard.flow.guided.steps import StepId
+from wizard.flow.steps import StepId
 from wizard.ui.configurator.hardware import HardwareCard
 from wizard.ui.drill.tool import DrillTool
 from wizard.ui.runtime.worker import Worker

@@ -9,8 +9,8 @@ from tests.support.days import DAY
 from tests.support.engine.equal_vms import plain_project, size
 from tests.support.ui.at_configurator import open_detail
 from wizard.app import build_services
-from wizard.flow.guided.steps import StepId
-from wizard.flow.project.house_standard import read_house_standard
+from wizard.flow.steps import StepId
+from wizard.project.house_standard import read_house_standard
 from wizard.ui.pages.start import StartPage
 
 pytestmark = pytest.mark.slow

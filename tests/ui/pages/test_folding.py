@@ -4,7 +4,7 @@ import pytest
 from PySide6.QtWidgets import QAbstractButton
 
 from tests.support.documents import sample
-from wizard.flow.guided.steps import StepId, new_project
+from wizard.flow.steps import StepId, new_project
 from wizard.model.inputs.answers import with_answers
 from wizard.model.labels.field_table import FIELDS
 from wizard.ui.widgets.fields.form import FormField

@@ -5,7 +5,7 @@ import re
 import pytest
 from PySide6.QtWidgets import QLineEdit, QPushButton
 
-from wizard.flow.guided.steps import StepId, new_project
+from wizard.flow.steps import StepId, new_project
 from wizard.ui.tender.tool import TenderTool
 
 pytestmark = pytest.mark.slow

@@ -8,8 +8,8 @@ from PySide6.QtWidgets import QWidget
 from tests.support.days import DAY
 from tests.support.engine.projects import group, make_project
 from wizard.app import build_services
-from wizard.flow.guided.steps import StepId
-from wizard.ui.pages.plain_result import PlainResultPage
+from wizard.flow.steps import StepId
+from wizard.ui.pages.self_assessment_result import PlainResultPage
 from wizard.ui.widgets.base import ComboBox
 from wizard.ui.widgets.licences import LicencesCard
 

@@ -8,12 +8,12 @@ from PySide6.QtWidgets import QAbstractButton, QApplication
 from tests.support.days import DAY
 from tests.support.ui.waiting import wait_while
 from wizard.app import build_services
-from wizard.flow.guided.steps import StepId
-from wizard.flow.project.site_layout import with_site_ha
+from wizard.flow.steps import StepId
 from wizard.model.inputs.answers import with_answers
 from wizard.model.inputs.project import Project
 from wizard.model.results.runway import first_limit
 from wizard.model.values.text import Text
+from wizard.project.site_layout import with_site_ha
 from wizard.ui.widgets.results.dimmer import Dimmer
 
 GROUP = {"name": "servers", "count": 5, "vcpus": 4, "memory": "12 GiB", "disk": "150 GiB"}

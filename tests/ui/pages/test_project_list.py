@@ -20,9 +20,9 @@ from tests.support.ui import fakes
 from tests.support.ui.person import Person
 from tests.support.ui.waiting import wait_while
 from wizard.app import build_services
-from wizard.flow.export.copies import CopyChoice
 from wizard.persistence.projects import write_project
 from wizard.persistence.settings import read_settings
+from wizard.sending.copies import CopyChoice
 from wizard.ui.files.copy_dialog import CopyDialog
 from wizard.ui.files.dialogs import Dialogs
 from wizard.ui.pages import project_list

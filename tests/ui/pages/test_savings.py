@@ -8,7 +8,7 @@ from tests.support.ui.at_configurator import open_detail
 from tests.support.ui.fakes import Answers
 from tests.support.ui.waiting import wait_while
 from wizard.app import build_services
-from wizard.flow.guided.steps import StepId
+from wizard.flow.steps import StepId
 
 pytestmark = pytest.mark.slow
 

@@ -9,11 +9,11 @@ from PySide6.QtWidgets import QCheckBox, QLineEdit, QPushButton, QRadioButton
 from tests.support.deals import deal_of
 from tests.support.engine import sites
 from tests.support.ui.fakes import Answers
-from tests.support.ui.guided import switch_to_plain_mode
+from tests.support.ui.self_assessment import switch_to_plain_mode
 from wizard.app import build_services
-from wizard.flow.guided.steps import StepId
-from wizard.flow.project.site_layout import site_layout
+from wizard.flow.steps import StepId
 from wizard.model.results.design_names import cluster_label
+from wizard.project.site_layout import site_layout
 from wizard.ui.shell.rail import StepButton
 from wizard.ui.state.step_status import blocking_problems
 

@@ -6,15 +6,15 @@ from PySide6.QtTest import QTest
 
 from tests.support.engine.sites import project_with_sites, servers
 from tests.support.estates import estate_with_branch
-from tests.support.importers.imported_projects import draft_project, project_with_standby
+from tests.support.inventory.imported_projects import draft_project, project_with_standby
 from tests.support.ui.fakes import Answers
 from tests.support.ui.person import displayed_text
 from tests.support.ui.waiting import wait_while
 from wizard.app import build_services
-from wizard.flow.guided.steps import StepId
+from wizard.flow.steps import StepId
+from wizard.ui.availability.backup_rows import BackupRows
 from wizard.ui.inventory.vm_choice_dialog import VmChoiceDialog
 from wizard.ui.inventory.vm_choice_line import VmChoiceLine
-from wizard.ui.protection.backup_rows import BackupRows
 
 pytestmark = pytest.mark.slow
 

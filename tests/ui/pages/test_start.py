@@ -16,12 +16,12 @@ from tests.support.ui import fakes
 from tests.support.ui.dropping import DragPoint, drop_files
 from tests.support.ui.person import Person
 from tests.support.ui.tool_scenes import wait_for_tool
-from wizard.flow.guided.steps import StepId
-from wizard.flow.project.examples import PROJECT_TEMPLATES, ProjectTemplate, project_from_template
 from wizard.flow.quoting import write_quote
+from wizard.flow.steps import StepId
 from wizard.model.values.text import ENGLISH
 from wizard.persistence.languages import language
 from wizard.persistence.projects import write_project
+from wizard.project.examples import PROJECT_TEMPLATES, ProjectTemplate, project_from_template
 from wizard.ui.files.dialogs import UnsavedChoice
 from wizard.ui.prices.tool import PricesTool
 from wizard.ui.tender.tool import TenderTool

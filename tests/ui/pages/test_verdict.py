@@ -11,18 +11,18 @@ import pytest
 from PySide6.QtWidgets import QPushButton
 
 from tests.support.days import DAY
-from tests.support.importers.cluster_files import write_cluster_files
+from tests.support.inventory.cluster_files import write_cluster_files
 from tests.support.ui.at_configurator import configurator, open_detail
 from tests.support.ui.dropping import drop_files
 from tests.support.ui.person import Person
 from wizard.app import build_services
 from wizard.cli import main
-from wizard.flow.guided.steps import StepId
-from wizard.flow.project.answers import with_answer
-from wizard.flow.project.examples import PROJECT_TEMPLATES
+from wizard.flow.steps import StepId
 from wizard.model.inputs.project import Existing
 from wizard.model.values.text import ENGLISH, Text
 from wizard.persistence.projects import read_project
+from wizard.project.answers import with_answer
+from wizard.project.examples import PROJECT_TEMPLATES
 from wizard.ui.widgets.results.explanation import CalculationView, ExplanationPopup
 
 EXAMPLE = next(template.path for template in PROJECT_TEMPLATES if template.id == "server-check")

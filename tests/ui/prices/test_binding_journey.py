@@ -19,12 +19,12 @@ from tests.support.ui.offer_page import items_tab, show_offer_page
 from tests.support.ui.prices_tool import choose_by_data, open_prices_tool, report_rows
 from tests.support.ui.waiting import wait_while
 from wizard.app import build_services
-from wizard.flow.guided.steps import StepId
-from wizard.flow.offer.position_edits import add_position, change_terms
 from wizard.flow.sizing import own_sizer
+from wizard.flow.steps import StepId
 from wizard.model.inputs.answers import with_answer
 from wizard.model.values.faults import InputFault
 from wizard.model.values.text import ENGLISH
+from wizard.offer.items.position_edits import add_position, change_terms
 from wizard.persistence.projects import read_project
 from wizard.persistence.settings import read_settings
 from wizard.ui.files.dialogs import UnsavedChoice

@@ -29,13 +29,13 @@ from tests.support.ui.prices_tool import (
     report_rows,
 )
 from wizard import app
-from wizard.flow.guided.steps import StepId
-from wizard.flow.prices.service import CatalogueService
+from wizard.flow.steps import StepId
 from wizard.persistence import files
 from wizard.persistence.catalogues import bundled_catalogue, read_catalogue
 from wizard.persistence.languages import language
 from wizard.persistence.projects import read_project
 from wizard.persistence.settings import read_settings
+from wizard.prices.catalogue.service import CatalogueService
 from wizard.ui.files.dialogs import UnsavedChoice
 from wizard.ui.text import i18n
 from wizard.ui.widgets.base import ComboBox

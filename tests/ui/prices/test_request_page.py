@@ -14,7 +14,7 @@ from tests.support.prices.returned_requests import SupplierFile
 from tests.support.ui.look import visible_defects
 from tests.support.ui.tool_scenes import wait_for_tool
 from tests.support.ui.waiting import wait_while
-from wizard.flow.prices.request_outcome import RequestPricer
+from wizard.prices.requests.request_outcome import RequestPricer
 
 pytestmark = pytest.mark.slow
 

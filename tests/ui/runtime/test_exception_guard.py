@@ -16,7 +16,7 @@ from pytestqt.qtbot import QtBot
 import wizard.ui
 from tests.support.documents import sample
 from tests.support.ui.person import Person
-from wizard.flow.guided.steps import StepId
+from wizard.flow.steps import StepId
 from wizard.ui.pages.budget import BudgetPage
 from wizard.ui.runtime.exception_guard import guard_exceptions
 

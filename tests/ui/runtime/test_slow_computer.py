@@ -8,7 +8,7 @@ from PySide6.QtWidgets import QLabel
 from tests.support.deals import deal_of
 from tests.support.ui.at_offer import open_documents
 from tests.support.ui.waiting import wait_while
-from wizard.flow.guided.steps import StepId
+from wizard.flow.steps import StepId
 from wizard.ui.runtime.scheduler import StepScheduler
 from wizard.ui.runtime.worker import Worker
 from wizard.ui.state.pricer import BackgroundPricer

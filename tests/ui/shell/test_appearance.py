@@ -34,7 +34,7 @@ from tests.support.ui.person import Person
 from tests.support.ui.screenshots import render_screenshots
 from tests.support.ui.window_scenes import show_step_views
 from wizard.documents.drawings.scene import PALETTE
-from wizard.flow.guided.steps import WIZARD_STEPS, StepId
+from wizard.flow.steps import WIZARD_STEPS, StepId
 from wizard.model.values.text import Text
 from wizard.ui import theme as themes
 from wizard.ui.inventory.guest_columns import guest_columns

@@ -8,7 +8,7 @@ from PySide6.QtWidgets import QPushButton
 from tests.support.days import DAY
 from tests.support.deals import deal_of
 from tests.support.drafts import nodes_of, save_draft, with_dearer_processor, with_other_own_processors
-from wizard.flow.guided.steps import StepId
+from wizard.flow.steps import StepId
 from wizard.model.inputs.answers import with_answers
 from wizard.model.values.text import Text
 from wizard.persistence.catalogues import write_catalogue

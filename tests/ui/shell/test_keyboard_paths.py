@@ -3,7 +3,7 @@
 import pytest
 from PySide6.QtWidgets import QPushButton
 
-from wizard.flow.guided.steps import StepId
+from wizard.flow.steps import StepId
 from wizard.ui.widgets.fields.form import FormField
 
 pytestmark = pytest.mark.slow

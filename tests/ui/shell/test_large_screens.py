@@ -6,7 +6,7 @@ from PySide6.QtWidgets import QComboBox
 
 from tests.support.deals import deal_of, deal_with_replicating_branches, vm_groups
 from tests.support.ui.waiting import wait_while
-from wizard.flow.guided.steps import StepId
+from wizard.flow.steps import StepId
 
 pytestmark = pytest.mark.slow
 

@@ -21,7 +21,7 @@ from tests.support.ui import fakes
 from tests.support.ui.at_configurator import configurator
 from tests.support.ui.person import Person, has_pending_steps
 from wizard.app import build_services
-from wizard.flow.guided.steps import StepId
+from wizard.flow.steps import StepId
 from wizard.model.inputs.answers import with_answers
 from wizard.model.results.assessment import Assessment
 from wizard.model.results.loads import Load, resource_loads

@@ -19,7 +19,7 @@ from tests.support.ui.contrast import contrast_ratio
 from tests.support.ui.person import Person
 from tests.support.ui.waiting import wait_while
 from wizard.app import build_services
-from wizard.flow.guided.steps import StepId
+from wizard.flow.steps import StepId
 from wizard.model.inputs.answers import with_answer
 from wizard.model.inputs.project import Project
 from wizard.model.results.assessment import Assessment

@@ -6,7 +6,7 @@ from PySide6.QtWidgets import QAbstractButton, QApplication
 
 from tests.support.ui.at_offer import click_tab, open_documents
 from tests.support.ui.person import Person
-from wizard.flow.guided.steps import WIZARD_STEPS
+from wizard.flow.steps import WIZARD_STEPS
 
 pytestmark = pytest.mark.slow
 TOOLS = ("prices", "quote", "drill", "capacity", "rules", "branding", "tender", "handover")

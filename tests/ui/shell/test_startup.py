@@ -15,10 +15,10 @@ from PySide6.QtWidgets import QPushButton
 
 from tests.support.ui.fakes import Answers, services
 from tests.support.ui.waiting import wait_while
-from wizard.flow.project.examples import PROJECT_TEMPLATES
 from wizard.persistence.home import read_text_setting, recent_files, recovery_folder, settings_path
 from wizard.persistence.projects import read_project
 from wizard.persistence.recovery import RecoveryCopy, write_recovery
+from wizard.project.examples import PROJECT_TEMPLATES
 from wizard.ui.files.dialogs import UnsavedChoice
 from wizard.ui.shell.actions import _SHORTCUTS
 from wizard.ui.shell.window import MainWindow

@@ -10,11 +10,11 @@ from PySide6.QtWidgets import QPushButton
 from tests.support.ui.at_offer import open_documents
 from tests.support.ui.offer_page import total_text
 from tests.support.ui.person import Person
-from wizard.flow.guided.steps import StepId
-from wizard.flow.offer import position_edits
+from wizard.flow.steps import StepId
 from wizard.model.inputs.answers import with_answer
 from wizard.model.values.judgement import Verdict
 from wizard.model.values.text import Text
+from wizard.offer.items import position_edits
 from wizard.ui.shell.rail import StepButton
 
 pytestmark = pytest.mark.slow

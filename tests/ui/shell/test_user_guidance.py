@@ -14,7 +14,7 @@ from tests.support.documents import sample
 from tests.support.ui import fakes
 from tests.support.ui.at_configurator import configurator, wait_for_prices
 from tests.support.ui.person import Person
-from wizard.flow.guided.steps import StepId
+from wizard.flow.steps import StepId
 from wizard.model.inputs.project import Budget, Project
 from wizard.model.results.assessment import Assessment
 from wizard.ui.pages.offer import OfferPage

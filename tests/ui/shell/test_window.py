@@ -19,7 +19,7 @@ from tests.support.documents import sample
 from tests.support.ui import fakes
 from tests.support.ui.at_configurator import open_detail
 from tests.support.ui.person import Person
-from wizard.flow.guided.steps import WIZARD_STEPS, StepId
+from wizard.flow.steps import WIZARD_STEPS, StepId
 from wizard.model.inputs.answers import with_answer
 from wizard.model.inputs.project import Project
 from wizard.model.results.assessment import Assessment

@@ -14,7 +14,7 @@ from PySide6.QtTest import QTest
 from tests.support.documents import sample
 from tests.support.ui import fakes
 from tests.support.ui.person import Person
-from wizard.flow.guided.steps import StepId
+from wizard.flow.steps import StepId
 from wizard.model.inputs.answers import with_answer
 from wizard.persistence.projects import write_project
 from wizard.ui.shell import window_behaviour

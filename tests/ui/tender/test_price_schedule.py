@@ -33,9 +33,9 @@ from tests.support.ui.tender_tool import (
     wait_until_idle,
 )
 from wizard.app import build_services
-from wizard.flow.offer.position_edits import change_position, change_terms
 from wizard.model.inputs.revisions import is_unchanged_since_sent
 from wizard.model.values.text import Text
+from wizard.offer.items.position_edits import change_position, change_terms
 from wizard.persistence.projects import read_project
 from wizard.tender.schedule.choices import offer_unit_of
 from wizard.tender.service import TenderService

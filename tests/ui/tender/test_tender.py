@@ -31,7 +31,7 @@ from tests.support.ui.tender_tool import (  # noqa: F401 - a fixture
 )
 from tests.support.ui.tool_scenes import wait_for_tool
 from wizard.app import build_services
-from wizard.flow.offer.position_edits import change_terms
+from wizard.offer.items.position_edits import change_terms
 from wizard.persistence.projects import read_project
 from wizard.persistence.settings import read_settings
 from wizard.tender.service import TenderService

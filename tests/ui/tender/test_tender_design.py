@@ -13,7 +13,7 @@ from PySide6.QtWidgets import QDialog, QPlainTextEdit, QPushButton, QWidget
 from pytestqt.qtbot import QtBot
 
 from tests.support.days import DAY
-from tests.support.importers.books import write_workbook
+from tests.support.inventory.books import write_workbook
 from tests.support.tender.answers import PROJECT
 from tests.support.tender.fitting import EMPTY, PRESCRIBED, write_list
 from tests.support.ui import fakes

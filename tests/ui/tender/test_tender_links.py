@@ -19,7 +19,7 @@ from tests.support.ui.tender_tool import (  # noqa: F401 - a fixture
     write_draft,
 )
 from wizard.model.values.text import Text
-from wizard.tender.answers import change_bidder_answer
+from wizard.tender.answering.answers import change_bidder_answer
 from wizard.ui.tender.tool import TenderTool
 
 pytestmark = pytest.mark.slow

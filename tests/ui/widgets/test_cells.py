@@ -11,15 +11,15 @@ from PySide6.QtWidgets import QApplication, QLineEdit, QTableView, QVBoxLayout, 
 
 from tests.support.documents import sample
 from tests.support.ui.person import Person
-from wizard.documents.formatting import Formatter
-from wizard.flow.guided.steps import StepId
-from wizard.flow.offer.grid import all_rows, grid_rows
-from wizard.flow.project.answers import with_answer
+from wizard.documents.wording.formatting import Formatter
+from wizard.flow.steps import StepId
 from wizard.model.inputs.project import Project
 from wizard.model.inputs.workload import GuestGroup
 from wizard.model.values.text import Text
 from wizard.model.values.units import GIB
+from wizard.offer.editing.grid import all_rows, grid_rows
 from wizard.persistence.languages import language
+from wizard.project.answers import with_answer
 from wizard.ui.models.records import RecordColumn
 from wizard.ui.offer.items.grid_model import COLUMN_NUMBERS, COST_COLUMNS, OfferGridModel
 from wizard.ui.state.services import Services

@@ -8,9 +8,9 @@ from decimal import Decimal
 import pytest
 
 from tests.support.ui.person import Person
-from wizard.flow.guided.steps import StepId
-from wizard.flow.project.answers import with_answer
+from wizard.flow.steps import StepId
 from wizard.model.inputs.project import Backup, Keep
+from wizard.project.answers import with_answer
 from wizard.ui.widgets.fields.form import LineField
 
 OpenWindow = Callable[..., Person]

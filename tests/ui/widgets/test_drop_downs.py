@@ -8,7 +8,7 @@ import pytest
 from PySide6.QtWidgets import QPushButton
 
 from tests.support.ui.person import Person
-from wizard.flow.guided.steps import StepId
+from wizard.flow.steps import StepId
 from wizard.ui.widgets.base import ComboBox
 
 

@@ -8,7 +8,7 @@ from tests.support.documents import sample
 from tests.support.ui import fakes
 from tests.support.ui.person import Person
 from wizard.app import build_services
-from wizard.flow.guided.steps import StepId
+from wizard.flow.steps import StepId
 from wizard.model.values.units import GIB
 from wizard.ui.state.step_status import step_problems
 

@@ -10,10 +10,10 @@ from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QPushButton
 
-from tests.support.flow.configurator import example
+from tests.support.offers.configurator import example
 from tests.support.ui.person import Person
 from wizard.app import build_services
-from wizard.flow.guided.steps import StepId
+from wizard.flow.steps import StepId
 from wizard.model.inputs.project import Project
 from wizard.model.parts.catalogue import Part
 from wizard.persistence.catalogues import bundled_catalogue

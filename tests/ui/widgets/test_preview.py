@@ -16,7 +16,7 @@ from pytestqt.qtbot import QtBot
 from tests.support.ui import fakes
 from tests.support.ui.at_offer import open_documents
 from tests.support.ui.person import Person
-from wizard.flow.guided.steps import new_project
+from wizard.flow.steps import new_project
 from wizard.ui.state.session import Session
 from wizard.ui.widgets.graphics.preview import PdfPreview, render_page_images
 
@@ -76,7 +76,7 @@ def test_pypdfium2_is_imported_by_one_module_per_process() -> None:
     importers = [
         path for path in Path("wizard").rglob("*.py") if "import pypdfium2" in path.read_text(encoding="utf-8")
     ]
-    assert sorted(importers) == [Path("wizard/documents/pdfium.py"), Path("wizard/importers/files/pdf_text.py")]
+    assert sorted(importers) == [Path("wizard/documents/pdfium.py"), Path("wizard/tables/files/pdf_text.py")]
 
 
 def _visible_pages(preview: PdfPreview) -> list[QLabel]:

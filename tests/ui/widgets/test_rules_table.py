@@ -4,10 +4,10 @@ import pytest
 from PySide6.QtCore import Qt
 
 from tests.support.documents import sample
-from wizard.flow.guided.steps import StepId
-from wizard.flow.project.answers import with_answer
-from wizard.flow.project.planning_rules import planning_rules, rule_area
 from wizard.flow.sizing import bundled_sizer
+from wizard.flow.steps import StepId
+from wizard.project.answers import with_answer
+from wizard.project.planning_rules import planning_rules, rule_area
 
 pytestmark = pytest.mark.slow
 

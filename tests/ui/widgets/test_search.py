@@ -13,10 +13,10 @@ from tests.support.documents import sample
 from tests.support.ui.at_offer import click_tab
 from tests.support.ui.offer_totals import open_totals
 from tests.support.ui.person import Person
-from wizard.flow.guided.steps import StepId
-from wizard.flow.offer.defaults import vat_countries
-from wizard.flow.project.answers import with_answer
+from wizard.flow.steps import StepId
+from wizard.offer.defaults import vat_countries
 from wizard.persistence.languages import language
+from wizard.project.answers import with_answer
 from wizard.ui.text import i18n
 from wizard.ui.text.countries import country_names, currency_codes
 from wizard.ui.widgets.fields.search import SearchField

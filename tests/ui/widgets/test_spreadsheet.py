@@ -15,10 +15,10 @@ from tests.support.documents import sample
 from tests.support.ui import fakes
 from tests.support.ui.person import Person
 from tests.support.ui.spreadsheet import GROUPS_PATH, project_with_guests, select_cells
-from wizard.flow.guided.steps import StepId
-from wizard.flow.project.answers import with_answer
+from wizard.flow.steps import StepId
 from wizard.model.values.text import Text
 from wizard.model.values.units import GIB
+from wizard.project.answers import with_answer
 
 OpenWindow = Callable[..., Person]
 

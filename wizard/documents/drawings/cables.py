@@ -15,7 +15,7 @@ from wizard.documents.drawings.lines import (
     wrap_to_two_lines,
 )
 from wizard.documents.drawings.scene import Label, Line, Rect, Scene, Shape, TextMeasurer
-from wizard.documents.formatting import MAX_NAME_LENGTH, Formatter
+from wizard.documents.wording.formatting import MAX_NAME_LENGTH, Formatter
 from wizard.model.labels.names import NETWORK_LABELS
 from wizard.model.results.cabling import CableRun, PortEnd
 from wizard.model.values.text import Text

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import NamedTuple
 
 from wizard.documents.drawings.scene import ColourRole, Label, Line, Rect, Scene, Shape, TextMeasurer, elide_text
-from wizard.documents.formatting import Formatter
+from wizard.documents.wording.formatting import Formatter
 from wizard.model.labels.names import POOL_LABELS
 from wizard.model.results.capacity_steps import capacity_steps
 from wizard.model.results.pools import Storage, stated_pools

@@ -8,7 +8,7 @@ from decimal import Decimal
 from fractions import Fraction
 
 from wizard.documents.drawings.scene import ColourRole, Label, Line, Rect, Scene, Shape, TextMeasurer, elide_text
-from wizard.documents.formatting import Formatter
+from wizard.documents.wording.formatting import Formatter
 from wizard.model.values.text import Text
 from wizard.model.values.units import ceil_div
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from decimal import Decimal
 
 from wizard.documents.drawings.scene import ColourRole, Label, Line, Rect, Scene, Shape, TextMeasurer, elide_text
-from wizard.documents.formatting import Formatter
+from wizard.documents.wording.formatting import Formatter
 from wizard.model.sales.running_costs import CostKey, CostRow, YearlyCosts
 from wizard.model.values.money import ZERO
 from wizard.model.values.text import Text

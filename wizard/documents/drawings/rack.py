@@ -16,8 +16,8 @@ from wizard.documents.drawings.scene import (
     elide_text,
     first_fitting_text,
 )
-from wizard.documents.formatting import MAX_NAME_LENGTH, Formatter
-from wizard.documents.locations import MAX_RACK_UNITS, location_title, rack_contents
+from wizard.documents.wording.formatting import MAX_NAME_LENGTH, Formatter
+from wizard.documents.wording.locations import MAX_RACK_UNITS, location_title, rack_contents
 from wizard.model.labels.names import ENDPOINT_LABELS, ROLE_LABELS, abbreviate_names
 from wizard.model.results.design import Design
 from wizard.model.results.location import RackDevices

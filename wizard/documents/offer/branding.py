@@ -17,10 +17,10 @@ from reportlab.pdfbase.ttfonts import TTFError, TTFont
 from wizard.documents import fonts
 from wizard.documents.blocks import Block, Heading, Paragraph
 from wizard.documents.drawings.scene import PALETTE, ColourRole
-from wizard.documents.formatting import truncate_line
 from wizard.documents.offer.brand_error import BrandError
 from wizard.documents.offer.source import DocumentSource
 from wizard.documents.page_theme import DEFAULT_THEME, FontRole, PageTheme
+from wizard.documents.wording.formatting import truncate_line
 from wizard.model.inputs.brand import BRAND_TEXT_KINDS, Brand, BrandFile, BrandTextKind
 from wizard.model.values.faults import with_fault_source
 from wizard.model.values.text import Text

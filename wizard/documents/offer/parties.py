@@ -7,9 +7,9 @@ from collections.abc import Iterable, Iterator
 from dataclasses import replace
 
 from wizard.documents.blocks import Fact, LetterOpening
-from wizard.documents.formatting import MAX_NAME_LENGTH, truncate_line
 from wizard.documents.offer.source import DocumentSource
 from wizard.documents.offer.titles import format_offer_number
+from wizard.documents.wording.formatting import MAX_NAME_LENGTH, truncate_line
 from wizard.model.values.text import Text
 
 _MAX_ADDRESS_LINES = 5

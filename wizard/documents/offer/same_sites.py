@@ -6,8 +6,8 @@ from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from typing import Any, TypeVar
 
-from wizard.documents.formatting import Formatter
-from wizard.documents.locations import location_name
+from wizard.documents.wording.formatting import Formatter
+from wizard.documents.wording.locations import location_name
 from wizard.model.labels.names import abbreviate_names
 from wizard.model.results.cabling import CableRun
 from wizard.model.results.design import Design

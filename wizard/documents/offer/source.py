@@ -12,8 +12,6 @@ from functools import cached_property
 
 from wizard.documents.blocks import UNKNOWN_MARK, Fact, calculation_anchor
 from wizard.documents.drawings.scene import TextMeasurer
-from wizard.documents.formatting import MAX_SENTENCE_LENGTH, Formatter, truncate_line
-from wizard.documents.offer.bill_titles import BillTitles
 from wizard.documents.offer.editions import (
     OFFER_EDITIONS,
     DocumentKind,
@@ -23,9 +21,11 @@ from wizard.documents.offer.editions import (
     is_bill,
     shows_amounts,
 )
+from wizard.documents.offer.phrases.bill_titles import BillTitles
+from wizard.documents.offer.phrases.site_names import truncate_cluster_label
 from wizard.documents.offer.same_sites import find_representative_sites, split_site_key
-from wizard.documents.offer.site_names import truncate_cluster_label
-from wizard.documents.ups import locations_with_ups
+from wizard.documents.wording.formatting import MAX_SENTENCE_LENGTH, Formatter, truncate_line
+from wizard.documents.wording.ups import locations_with_ups
 from wizard.model.inputs.project import Keep
 from wizard.model.labels.names import BILL_GROUP_LABELS, describe_retention
 from wizard.model.parts.catalogue import Part

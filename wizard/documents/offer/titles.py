@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from wizard.documents.formatting import MAX_NAME_LENGTH, truncate_line
 from wizard.documents.offer.editions import DOCUMENT_TITLES, DOCUMENTS
 from wizard.documents.offer.source import DocumentSource
+from wizard.documents.wording.formatting import MAX_NAME_LENGTH, truncate_line
 from wizard.model.labels.names import HYPERVISOR_NAMES, OFFER_MODE_LABELS, SOLUTION_LABELS
 from wizard.model.sales.offer import EXTENSION_SOLUTION
 from wizard.model.values.text import Text

@@ -14,11 +14,11 @@ import pikepdf
 from PIL import ImageCms
 
 from wizard.documents.blocks import Document
-from wizard.documents.formatting import truncate_line
 from wizard.documents.pdf.attachment import Attachment, embed_attachment
 from wizard.documents.pdf.structure import write_structure_tree
 from wizard.documents.pdf.tags import StructElement
 from wizard.documents.progress import StagedProgress, silent_progress
+from wizard.documents.wording.formatting import truncate_line
 
 _CMAP_ENTRY = re.compile(rb"<([0-9A-Fa-f]{2})> <([0-9A-Fa-f]{4,6})>")
 """A character code of a font and its Unicode code point, such as ``<41> <0041>``."""

@@ -9,7 +9,7 @@ from typing import Any
 import pikepdf
 
 from wizard.documents.blocks import Document, Heading
-from wizard.documents.formatting import truncate_line
+from wizard.documents.wording.formatting import truncate_line
 
 
 def chapter_pages(document: Document, content: bytes) -> dict[str, tuple[str, int]]:

@@ -19,7 +19,6 @@ from reportlab.platypus import BaseDocTemplate, CondPageBreak, Flowable, Frame, 
 from wizard.documents import fonts
 from wizard.documents.blocks import Block, CoverBlock, Document
 from wizard.documents.drawings.scene import elide_text
-from wizard.documents.formatting import truncate_line
 from wizard.documents.offer.branding import BrandStyle, load_brand_style
 from wizard.documents.offer.document import offer_document
 from wizard.documents.offer.editions import Edition
@@ -31,6 +30,7 @@ from wizard.documents.pdf.front import LOGO_SIZE
 from wizard.documents.pdf.scene import draw_text
 from wizard.documents.pdf.tags import TaggedCanvas
 from wizard.documents.progress import ProgressCallback, StagedProgress
+from wizard.documents.wording.formatting import truncate_line
 from wizard.model.inputs.brand import Brand
 from wizard.model.sales.offer import Offer
 from wizard.model.values.text import Language

@@ -8,12 +8,12 @@ from itertools import groupby
 
 from wizard.documents import fonts
 from wizard.documents.blocks import Fact, FactList
-from wizard.documents.formatting import truncate_line
 from wizard.documents.page_theme import CELL_PADDING, MIN_TEXT_HEIGHT, TEXT_WIDTH, PageTheme
 from wizard.documents.pdf.paragraphs import build_paragraph
 from wizard.documents.pdf.rows import LayoutCell, LayoutRow, RowsFlowable, RuleLine
 from wizard.documents.pdf.tables import LinkResolver
 from wizard.documents.pdf.tags import StructElement
+from wizard.documents.wording.formatting import truncate_line
 
 _LABEL_WIDTH = 190.0
 """Label width in a single-column layout."""

@@ -15,8 +15,8 @@ from reportlab.platypus.paraparser import ParaFrag
 
 from wizard.documents import fonts
 from wizard.documents.blocks import emphasised_runs
-from wizard.documents.formatting import NBSP
 from wizard.documents.pdf.tags import StructElement, TaggedCanvas, tag_content
+from wizard.documents.wording.formatting import NBSP
 
 _LINK_PADDING = 2.0
 """Vertical padding of a link's clickable area."""

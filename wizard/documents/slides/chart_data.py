@@ -6,10 +6,10 @@ from collections.abc import Iterator, Sequence
 from decimal import Decimal
 
 from wizard.documents.blocks import Table, format_cell
-from wizard.documents.offer.business_case import MOVING, STAYING
-from wizard.documents.offer.capacity_summary import has_several_pools, pools_with_deductions, step_rows
-from wizard.documents.offer.cost_chart import cost_breakdown, cost_breakdown_title
+from wizard.documents.offer.commercial.cost_chart import cost_breakdown, cost_breakdown_title
+from wizard.documents.offer.comparisons.business_case import MOVING, STAYING
 from wizard.documents.offer.source import DocumentSource
+from wizard.documents.offer.technical.capacity_summary import has_several_pools, pools_with_deductions, step_rows
 from wizard.documents.slides.deck import Chart, Series
 from wizard.model.results.capacity_summary import CapacityRow
 from wizard.model.results.loads import fastest_growth, growth_parameters

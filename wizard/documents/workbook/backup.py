@@ -7,7 +7,7 @@ from fractions import Fraction
 
 from wizard.documents.blocks import Cell, Fact
 from wizard.documents.drawings.scene import PALETTE
-from wizard.documents.offer.backup import (
+from wizard.documents.offer.technical.backup import (
     backup_duration_facts,
     backup_server_facts,
     copy_rule_headings,
@@ -15,7 +15,7 @@ from wizard.documents.offer.backup import (
     media_facts,
     offsite_facts,
 )
-from wizard.documents.offer.replication import replication_facts
+from wizard.documents.offer.technical.replication import replication_facts
 from wizard.documents.workbook.server_blocks import write_changed_servers_warning
 from wizard.documents.workbook.writer import INTEGER_FORMAT, WorkbookWriter, Worksheet, absolute_range
 from wizard.model.results.backup import BackupDesign

@@ -7,9 +7,9 @@ from typing import Any
 
 from wizard.documents.drawings.charts import growth_title
 from wizard.documents.drawings.scene import PALETTE
-from wizard.documents.offer.design import describe_storage_kinds
-from wizard.documents.offer.graphics_cards import GPU_HEADINGS, gpu_figures
-from wizard.documents.offer.growth import growth_series
+from wizard.documents.offer.technical.design import describe_storage_kinds
+from wizard.documents.offer.technical.graphics_cards import GPU_HEADINGS, gpu_figures
+from wizard.documents.offer.technical.growth import growth_series
 from wizard.documents.workbook.server_blocks import write_changed_servers_warning
 from wizard.documents.workbook.writer import (
     INPUT_STYLE,

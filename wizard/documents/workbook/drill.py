@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from fractions import Fraction
 
-from wizard.documents.drill_labels import (
+from wizard.documents.wording.drill_labels import (
     CAUSE_HEADING,
     DOWNTIME_HEADING,
     DRILL_QUESTIONS,

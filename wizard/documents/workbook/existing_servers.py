@@ -5,7 +5,7 @@ from __future__ import annotations
 from decimal import Decimal
 
 from wizard.documents.blocks import Paragraph, Table
-from wizard.documents.offer.existing_servers import (
+from wizard.documents.offer.technical.existing_servers import (
     RUNWAY_HEADINGS,
     extension_options_chapter,
     format_runway_end,

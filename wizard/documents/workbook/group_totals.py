@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from decimal import Decimal
 from typing import Literal
 
-from wizard.documents.offer.bill import group_title
+from wizard.documents.offer.commercial.bill import group_title
 from wizard.documents.workbook.bill import BillReferences
 from wizard.documents.workbook.bill_columns import BillColumn
 from wizard.documents.workbook.writer import WorkbookWriter, Worksheet, absolute_cell

@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterator
 
-from wizard.documents.locations import location_name
-from wizard.documents.offer.cabling import CableCells, cable_cells, cable_runs_by_site
 from wizard.documents.offer.source import DocumentSource
+from wizard.documents.offer.technical.cabling import CableCells, cable_cells, cable_runs_by_site
+from wizard.documents.wording.locations import location_name
 from wizard.documents.workbook.server_blocks import write_changed_servers_warning
 from wizard.documents.workbook.writer import (
     INPUT_STYLE,

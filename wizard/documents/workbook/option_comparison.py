@@ -6,7 +6,7 @@ from decimal import Decimal
 from typing import Any
 
 from wizard.documents.drawings.scene import PALETTE
-from wizard.documents.offer.option_comparison import (
+from wizard.documents.offer.comparisons.option_comparison import (
     COMPARISON_LEGEND,
     COMPARISON_TITLE,
     column_titles,

@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from decimal import Decimal
 
 from wizard.documents.drawings.scene import PALETTE
-from wizard.documents.offer.bill import describe_line, line_kind_label
+from wizard.documents.offer.commercial.bill import describe_line, line_kind_label
 from wizard.documents.workbook.bill import (
     BillReferences,
     SummedRows,

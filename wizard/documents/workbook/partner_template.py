@@ -9,14 +9,14 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from datetime import datetime, time
 from decimal import Decimal
 
-from wizard.documents.bill_files import server_type
+from wizard.documents.data_files.bill_files import server_type
 from wizard.documents.in_place.cell_xml import CellContent, Formula
 from wizard.documents.in_place.editor import WorkbookEditor, edit_workbook
 from wizard.documents.in_place.formulas import CellPosition, parse_range, sheet_formulas, shift_formula
 from wizard.documents.in_place.sheet_xml import IndexedSheet, cell_name
 from wizard.documents.in_place.tables import SheetTable, with_last_row
 from wizard.documents.in_place.workbook_metadata import date_epoch
-from wizard.documents.offer.bill import describe_line, line_location, unit_label
+from wizard.documents.offer.commercial.bill import describe_line, line_location, unit_label
 from wizard.documents.offer.source import DocumentSource
 from wizard.model.sales.offer import OfferLine
 from wizard.model.values.faults import FileFault

@@ -10,8 +10,8 @@ from typing import Any, Final
 from PIL import Image
 
 from wizard.documents.drawings.scene import PALETTE
-from wizard.documents.formatting import truncate_line
 from wizard.documents.offer.branding import load_brand_style
+from wizard.documents.wording.formatting import truncate_line
 from wizard.documents.workbook.styles import PAPER_CODES, Format, WorkbookStyles, Worksheet, clean_text, empty_workbook
 from wizard.documents.workbook.writer import absolute_cell, absolute_range
 from wizard.model.inputs.brand import Brand

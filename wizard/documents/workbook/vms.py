@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from wizard.documents.offer.work_scope import VM_FIGURE_TITLES, VM_SHEET_TITLE, vm_figures, vm_names
+from wizard.documents.offer.commercial.work_scope import VM_FIGURE_TITLES, VM_SHEET_TITLE, vm_figures, vm_names
 from wizard.documents.workbook.writer import WorkbookWriter, Worksheet
 from wizard.model.sales.work_scope import VmRow, VmSection
 from wizard.model.values.text import Text

@@ -8,10 +8,10 @@ from typing import TypeVar
 
 from pydantic import BaseModel, ValidationError
 
-from wizard.engine.bill_edits.nodes import cluster_context, with_node_counts
-from wizard.engine.bill_edits.paths import value_at, with_value
-from wizard.engine.bill_edits.pools import resize_pool, share_database_drives
-from wizard.engine.bill_edits.wiring import connect_cluster, with_cables
+from wizard.engine.completion.nodes import cluster_context, with_node_counts
+from wizard.engine.completion.paths import value_at, with_value
+from wizard.engine.completion.pools import resize_pool, share_database_drives
+from wizard.engine.completion.wiring import connect_cluster, with_cables
 from wizard.engine.licences.subscriptions import cheapest_covering_subscription, cheapest_subscription
 from wizard.engine.requirements.cluster_requests import requests_of
 from wizard.engine.requirements.context import Context

@@ -12,8 +12,8 @@ One mechanism keeps hardware, whether a change by hand, a button or a sent revis
   lacks, and ``pipeline/given_parts.py`` compares the result with a new search. Nothing of this is stored.
 - A server with a typed price that is sized again keeps its model, if that suffices.
 - ``design.py`` puts given servers into their ``ClusterRequest``, and sizes the rest with the usual loop.
-- ``flow/project/stored_hardware.py`` alone stores and releases parts. A supplier's servers are stored as fixed ones.
-- ``flow/scenarios/redesign.py`` prices a new search for the parts that are not fixed.
+- ``project/stored_hardware.py`` alone stores and releases parts. A supplier's servers are stored as fixed ones.
+- ``choices/redesign.py`` prices a new search for the parts that are not fixed.
 
 Given and searched servers are completed by the same code: ``SwitchPlanner`` chooses the switches, and
 ``with_third_vote`` decides on the QDevice host.

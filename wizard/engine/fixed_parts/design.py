@@ -6,8 +6,8 @@ from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, replace
 
 from wizard.engine.backup.planning import resolve_backup
-from wizard.engine.bill_edits.paths import with_value
 from wizard.engine.bill_edits.quantity import with_subscription_level
+from wizard.engine.completion.paths import with_value
 from wizard.engine.compute.fitting_products import with_products
 from wizard.engine.fixed_parts.sources import GivenParts
 from wizard.engine.hardware_changes.cluster_edit import ClusterEdit

@@ -7,10 +7,10 @@ from dataclasses import replace
 from functools import partial
 
 from wizard.engine.backup.planning import backup_configuration, plan_backup, resolve_backup, separate_networks
-from wizard.engine.bill_edits.backup_additions import with_backup_additions
 from wizard.engine.bill_edits.quantity import with_backup
-from wizard.engine.bill_edits.wiring import connect_cluster
 from wizard.engine.calculation.ledger import Ledger
+from wizard.engine.completion.backup_additions import with_backup_additions
+from wizard.engine.completion.wiring import connect_cluster
 from wizard.engine.compute.guest_placement import GuestPlacements
 from wizard.engine.evaluation.backup_requests import unwanted_items, without_items
 from wizard.engine.evaluation.part_findings import is_at_memory_limit

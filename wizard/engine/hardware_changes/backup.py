@@ -6,8 +6,8 @@ from dataclasses import replace
 
 from wizard.engine.backup.planning import plan_backup, resolve_backup
 from wizard.engine.bill_edits.quantity import with_backup
-from wizard.engine.bill_edits.wiring import in_platform
 from wizard.engine.cluster.shape import StorageKind
+from wizard.engine.completion.wiring import in_platform
 from wizard.engine.compute.fitting_products import backup_with_fitting_options, with_fitting_options
 from wizard.engine.hardware_changes.cluster_edit import Reasons
 from wizard.engine.hardware_changes.machines import with_dependent_parts

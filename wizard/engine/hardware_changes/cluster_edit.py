@@ -8,9 +8,9 @@ from functools import cached_property
 from typing import Any
 
 from wizard.engine.backup.planning import resolve_backup
-from wizard.engine.bill_edits.paths import with_value
 from wizard.engine.cluster.backup_plan import BackupPlan
 from wizard.engine.cluster.resolved import ResolvedCluster
+from wizard.engine.completion.paths import with_value
 from wizard.engine.evaluation.resolve import resolve_cluster
 from wizard.engine.fleet.shared_backup import backup_for
 from wizard.engine.part_search.catalogue_cache import catalogue_cache_for

@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterator
 from contextlib import suppress
 
-from wizard.engine.bill_edits.pools import resize_pool
 from wizard.engine.cluster.shape import StorageKind
+from wizard.engine.completion.pools import resize_pool
 from wizard.engine.hardware_changes.cluster_edit import ClusterEdit
 from wizard.engine.hardware_changes.machines import fit_nodes
 from wizard.engine.topologies import SPEC_BY_TOPOLOGY, erasure

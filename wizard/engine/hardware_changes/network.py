@@ -7,8 +7,8 @@ from dataclasses import replace
 from itertools import combinations
 
 from wizard.engine.backup.planning import resolve_backup, with_ports_of
-from wizard.engine.bill_edits.wiring import connect_cluster
 from wizard.engine.cluster.backup_plan import BackupPlan, local_server_count
+from wizard.engine.completion.wiring import connect_cluster
 from wizard.engine.compute.chassis import chassis_limits
 from wizard.engine.fleet.shared_backup import cluster_beside_copy
 from wizard.engine.hardware_changes.cluster_edit import ClusterEdit

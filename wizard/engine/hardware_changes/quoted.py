@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from collections import Counter
 
-from wizard.engine.bill_edits.paths import with_value
 from wizard.engine.bill_edits.quantity import with_backup
-from wizard.engine.bill_edits.wiring import connect_cluster, with_missing_cards
 from wizard.engine.cluster.network import PortClass
 from wizard.engine.cluster.shape import StorageKind
+from wizard.engine.completion.paths import with_value
+from wizard.engine.completion.wiring import connect_cluster, with_missing_cards
 from wizard.engine.hardware_changes.cluster_edit import ClusterEdit
 from wizard.engine.network.cable_selection import cheapest_cable
 from wizard.engine.network.card_selection import card_links

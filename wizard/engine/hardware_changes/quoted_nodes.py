@@ -6,12 +6,12 @@ from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 
-from wizard.engine.bill_edits.gpu_choice import with_enough_gpus
-from wizard.engine.bill_edits.nodes import topology_for, with_third_vote
-from wizard.engine.bill_edits.wiring import choose_port_class, connect_cluster
 from wizard.engine.cluster.network import PortClass
 from wizard.engine.cluster.resolved import ResolvedCluster
 from wizard.engine.cluster.shape import NO_PORT_PIN, Fabric, NetworkNeed, StorageKind
+from wizard.engine.completion.gpu_choice import with_enough_gpus
+from wizard.engine.completion.nodes import topology_for, with_third_vote
+from wizard.engine.completion.wiring import choose_port_class, connect_cluster
 from wizard.engine.evaluation.evaluate import evaluate
 from wizard.engine.evaluation.resolve import resolve_cluster
 from wizard.engine.hardware_changes.cluster_edit import ClusterEdit

@@ -7,9 +7,9 @@ from collections.abc import Iterator, Mapping
 from dataclasses import replace
 from typing import Any, NamedTuple
 
-from wizard.engine.bill_edits.nodes import topology_for, with_node_counts, with_third_vote
-from wizard.engine.bill_edits.wiring import connect_cluster
 from wizard.engine.cluster.shape import StorageKind
+from wizard.engine.completion.nodes import topology_for, with_node_counts, with_third_vote
+from wizard.engine.completion.wiring import connect_cluster
 from wizard.engine.hardware_changes.cluster_edit import ClusterEdit
 from wizard.engine.hardware_changes.machines import first_fault, fit_nodes, is_built_to_order
 from wizard.engine.hardware_changes.network import has_new_network, rewired, with_backup_ports

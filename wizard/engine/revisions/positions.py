@@ -15,10 +15,10 @@ from pydantic import ValidationError
 from wizard.engine.backup.datastore_drives import datastore_layouts, datastore_of
 from wizard.engine.backup.planning import resolve_backup, separate_networks
 from wizard.engine.backup.server_selection import backup_server_shape
-from wizard.engine.bill_edits.wiring import with_cables
 from wizard.engine.cluster.backup_plan import BackupPlan
 from wizard.engine.cluster.network import PortClass
 from wizard.engine.cluster.shape import Fabric, NetworkNeed, StorageKind
+from wizard.engine.completion.wiring import with_cables
 from wizard.engine.compute.node_capacity import local_pool_size
 from wizard.engine.evaluation.resolve import resolve_cluster
 from wizard.engine.network.card_selection import connection_for

@@ -6,10 +6,10 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
 from wizard.engine.backup.planning import with_separate_networks
-from wizard.engine.bill_edits.gpu_choice import with_enough_gpus
-from wizard.engine.bill_edits.wiring import with_cables
 from wizard.engine.cluster.backup_plan import BackupPlan, local_server_count
 from wizard.engine.cluster.shape import Shape, StorageKind
+from wizard.engine.completion.gpu_choice import with_enough_gpus
+from wizard.engine.completion.wiring import with_cables
 from wizard.engine.compute.anti_affinity import filter_by_anti_affinity
 from wizard.engine.network.planning import with_planned_networks
 from wizard.engine.part_search.cheapest import find_cheapest_design

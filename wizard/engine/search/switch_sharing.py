@@ -6,7 +6,7 @@ from collections import Counter
 from collections.abc import Container, Iterator, Sequence
 
 from wizard.engine.backup.planning import resolve_backup
-from wizard.engine.bill_edits.wiring import with_cables
+from wizard.engine.completion.wiring import with_cables
 from wizard.engine.evaluation.fleet_design import site_designs
 from wizard.engine.fleet.shared_backup import backup_for
 from wizard.engine.fleet.shared_switches import SWITCH_OWN_NETWORKS, SiteSwitches, switch_devices

@@ -9,8 +9,6 @@ from fractions import Fraction
 from typing import Final, Literal
 
 from wizard.flow.drafts.record import has_recorded_hardware, record_design, with_recorded_concessions
-from wizard.flow.project.planning_rules import project_rules
-from wizard.flow.project.stored_hardware import with_chosen_hardware, with_kept_hardware
 from wizard.model.inputs.design_parts import parts_of
 from wizard.model.inputs.project import Project
 from wizard.model.inputs.shown_design import ProjectFile, ShownDesign
@@ -19,6 +17,8 @@ from wizard.model.results.assessment import Assessment
 from wizard.model.results.change_pricing import Change, ChangePricer, PricedChange, SizeFunction
 from wizard.model.sales.lost_prices import main_kind
 from wizard.model.values.text import Text
+from wizard.project.planning_rules import project_rules
+from wizard.project.stored_hardware import with_chosen_hardware, with_kept_hardware
 
 Reason = Literal["blocker", "prices", "saving"]
 

@@ -7,7 +7,7 @@ from datetime import date
 from pathlib import Path
 
 from wizard.flow.drafts.continuation import ContinuedDraft, continue_draft
-from wizard.flow.project.opening import open_project_file
+from wizard.flow.opening import open_project_file
 from wizard.flow.sizing import Sizer
 from wizard.model.inputs.project import Project
 from wizard.model.inputs.shown_design import ShownDesign

@@ -5,9 +5,6 @@ from __future__ import annotations
 from collections import Counter
 
 from wizard.engine.requirements.held_concessions import concessions_apply
-from wizard.flow.project.concessions import with_shown_concessions
-from wizard.flow.project.planning_rules import project_rules
-from wizard.flow.project.stored_hardware import offered_hardware, relaxed_rules
 from wizard.model.inputs.project import Project
 from wizard.model.inputs.revisions import NO_REQUIREMENTS, is_unchanged_since_sent
 from wizard.model.inputs.shown_design import ShownDesign
@@ -15,6 +12,9 @@ from wizard.model.parts.catalogue import Subscription
 from wizard.model.parts.configuration import ClusterConfiguration, Configuration, components_of
 from wizard.model.results.assessment import Assessment
 from wizard.model.sales.lost_prices import main_kind
+from wizard.project.concessions import with_shown_concessions
+from wizard.project.planning_rules import project_rules
+from wizard.project.stored_hardware import offered_hardware, relaxed_rules
 
 
 def record_design(project: Project, assessment: Assessment) -> ShownDesign | None:

@@ -18,7 +18,7 @@ from wizard.documents.blocks import (
     SignatureBlock,
     Table,
 )
-from wizard.documents.formatting import truncate_line
+from wizard.documents.wording.formatting import truncate_line
 from wizard.model.delivery.as_built import RESULT_LABELS, AsBuiltReport
 from wizard.model.values.text import Language, Text
 

@@ -6,10 +6,10 @@ import csv
 import io
 from collections.abc import Iterable, Iterator
 
-from wizard.documents.bill_files import escape_formula
-from wizard.documents.formatting import Formatter
+from wizard.documents.data_files.bill_files import escape_formula
 from wizard.documents.pdf.document import render_pdf
-from wizard.documents.ups import locations_with_ups
+from wizard.documents.wording.formatting import Formatter
+from wizard.documents.wording.ups import locations_with_ups
 from wizard.handover.documents import config_files, tables
 from wizard.handover.documents.ceph import stretch_rule_lines
 from wizard.handover.documents.guest_list import guest_listing, guest_workbook

@@ -8,7 +8,7 @@ from dataclasses import dataclass, replace
 from functools import lru_cache
 from typing import Final
 
-from wizard.documents.formatting import Formatter
+from wizard.documents.wording.formatting import Formatter
 from wizard.handover.documents.steps import RunbookTable, cell_text, join_machine_names
 from wizard.model.delivery.handover import Guest, HandoverPlan, Installation
 from wizard.model.inputs.stored_inventory import POWER_LABELS, SourceVm, VmObstacle

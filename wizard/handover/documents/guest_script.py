@@ -5,7 +5,7 @@ from __future__ import annotations
 import shlex
 from collections.abc import Iterator, Sequence
 
-from wizard.documents.formatting import Formatter
+from wizard.documents.wording.formatting import Formatter
 from wizard.handover.documents.backup import uses_backup_pools
 from wizard.handover.documents.guest_list import GUEST_COLUMNS
 from wizard.handover.documents.steps import HANDOVER_DIR, interval_schedule, join_machine_names, template_lines

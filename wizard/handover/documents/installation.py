@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterator
 
-from wizard.documents.formatting import Formatter
+from wizard.documents.wording.formatting import Formatter
 from wizard.handover.documents import tables
 from wizard.handover.documents.answer_server import has_answer_server
 from wizard.handover.documents.existing_servers import reinstall_steps

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from wizard.documents.formatting import truncate_line
+from wizard.documents.wording.formatting import truncate_line
 from wizard.handover.documents.steps import (
     EMERGENCY_ONLY,
     RunbookStep,

@@ -22,8 +22,8 @@ from wizard.documents.blocks import (
     Row,
     Table,
 )
-from wizard.documents.formatting import Formatter, truncate_line
 from wizard.documents.offer.source_urls import source_url
+from wizard.documents.wording.formatting import Formatter, truncate_line
 from wizard.handover.documents.backup import backup_steps, cluster_backup_steps
 from wizard.handover.documents.cluster import join_steps, qdevice_step, quorum_steps, redistribution_steps
 from wizard.handover.documents.drives import bought_drives

@@ -11,7 +11,7 @@ from dataclasses import dataclass
 from typing import Final
 
 from wizard.assets import AssetKind, asset_folder
-from wizard.documents.formatting import Formatter, truncate_line
+from wizard.documents.wording.formatting import Formatter, truncate_line
 from wizard.model.delivery.handover import Installation, Machine
 from wizard.model.values.faults import sanitise_line
 from wizard.model.values.text import Text

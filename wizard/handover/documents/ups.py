@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from wizard.documents.locations import LOCATION_TITLE
-from wizard.documents.ups import describe_connection, describe_units, locations_with_ups
+from wizard.documents.wording.locations import LOCATION_TITLE
+from wizard.documents.wording.ups import describe_connection, describe_units, locations_with_ups
 from wizard.handover.documents.steps import (
     HANDOVER_DIR,
     RunbookStep,

@@ -5,7 +5,7 @@ too. Window, terminal, PDF and workbook only format its ``SizingTable``, and ``c
 page 1 from it.
 
 A price may name its own currency. ``conversion.py`` converts the catalogue before the engine reads it, and the
-rulebook's amounts in the same way; ``flow/offer/currency.py`` converts those entered in a project. A price without a
+rulebook's amounts in the same way; ``offer/currency.py`` converts those entered in a project. A price without a
 rate gets an amount of the right magnitude, a surcharge in the search, and ``lacks_rate`` on its bill line. ``assess``
 excludes every design with such a line, or raises ``MissingRateFault`` if the offer needs it.
 """

@@ -12,8 +12,8 @@ from fractions import Fraction
 from typing import Final
 
 from wizard.documents.in_place.formulas import CellRange, is_relative, parse_range
-from wizard.importers.files.tables import Cell
 from wizard.model.values.text import Text
+from wizard.tables.files.tables import Cell
 from wizard.tender.buyer_files.cell_values import (
     COMPARISONS,
     Amount,

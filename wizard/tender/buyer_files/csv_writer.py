@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 
-from wizard.documents.bill_files import escape_formula
+from wizard.documents.data_files.bill_files import escape_formula
 from wizard.documents.xml_characters import INVALID_XML_CHARACTERS
 from wizard.model.values.encoding import decode
 from wizard.model.values.faults import FileFault

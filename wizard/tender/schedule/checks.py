@@ -7,10 +7,10 @@ from dataclasses import replace
 from decimal import Decimal
 from typing import Final, NamedTuple
 
-from wizard.flow.offer.bid_blocks import SERVER_KINDS, BidBlock
 from wizard.model.labels.names import join_texts
 from wizard.model.values.money import to_cents
 from wizard.model.values.text import Text
+from wizard.offer.items.bid_blocks import SERVER_KINDS, BidBlock
 from wizard.tender.schedule.empty_cells import describe_empty_cells
 from wizard.tender.schedule.form import Position, ScheduleForm
 from wizard.tender.schedule.line_texts import describe_prices_in_use, line_tasks

@@ -13,7 +13,7 @@ from wizard.model.inputs.price_schedule import BuyerUnit
 from wizard.model.inputs.tender import SHEET_SEPARATOR
 from wizard.model.values.text import Text
 from wizard.tender.buyer_files.calculator import Amount, BuyerFormulas, Calculator, CellId
-from wizard.tender.importer.schedule_columns import Period
+from wizard.tender.reading.schedule_columns import Period
 from wizard.tender.schedule.form_lines import FormLine
 
 PositionKey = tuple[str, int]

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from typing import Literal, NamedTuple
 
-from wizard.importers.columns.amounts import named_currency
 from wizard.model.parts.stated_terms import in_heading, in_text
 from wizard.model.values.text import Text
+from wizard.tables.columns.amounts import named_currency
 
 LineKind = Literal["text", "heading", "format"]
 

@@ -7,7 +7,7 @@ from itertools import islice
 from typing import Final
 
 from wizard.tender.buyer_files.calculator import CellId
-from wizard.tender.importer.schedule_columns import PriceColumn, ScheduleTable, cell_words, has_label
+from wizard.tender.reading.schedule_columns import PriceColumn, ScheduleTable, cell_words, has_label
 from wizard.tender.schedule.cells import FileCells
 from wizard.tender.schedule.wording import is_plain_heading
 

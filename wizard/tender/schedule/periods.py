@@ -6,11 +6,11 @@ import re
 from functools import lru_cache
 from typing import Final
 
-from wizard.importers.columns.headings import compile_patterns
 from wizard.model.parts.warranty import parse_warranty
 from wizard.model.values.units import MONTHS_PER_YEAR
-from wizard.tender.importer.schedule_columns import has_label
+from wizard.tables.columns.headings import compile_patterns
 from wizard.tender.parsing.number_words import NUMBER_WORDS
+from wizard.tender.reading.schedule_columns import has_label
 
 _COUNT: Final = "|".join((r"\d{1,3}", "one", "ein", *NUMBER_WORDS))
 _YEARS: Final = r"years?\b|yrs?\b|jahr|jährig"

@@ -9,12 +9,12 @@ from decimal import Decimal
 from fractions import Fraction
 from typing import Literal, NamedTuple
 
-from wizard.flow.offer.bid_blocks import BidBlock, bid_blocks
 from wizard.model.inputs.price_schedule import ScheduleChoices, ScheduleEntry
 from wizard.model.sales.offer import Offer
 from wizard.model.values.money import ZERO, to_cents
 from wizard.model.values.text import Text
 from wizard.model.values.units import MONTHS_PER_YEAR
+from wizard.offer.items.bid_blocks import BidBlock, bid_blocks
 from wizard.tender.buyer_files.calculator import Amount, Calculator, CellId
 from wizard.tender.buyer_files.formula_tree import UnknownFormulaError
 from wizard.tender.schedule.form import Position, PositionKey, PriceCell, ScheduleForm, is_added_item

@@ -6,9 +6,9 @@ from collections.abc import Mapping, Sequence
 from functools import lru_cache
 from typing import Final, NamedTuple
 
-from wizard.flow.offer.bid_blocks import OWN_ITEM, SERVER_KINDS, BidBlock
-from wizard.importers.columns.headings import compile_patterns
 from wizard.model.inputs.offer_terms import OfferGroup
+from wizard.offer.items.bid_blocks import OWN_ITEM, SERVER_KINDS, BidBlock
+from wizard.tables.columns.headings import compile_patterns
 from wizard.tender.schedule.form import Position
 from wizard.tender.schedule.quantities import find_differences, is_for_one_year
 

@@ -12,10 +12,9 @@ from fractions import Fraction
 from itertools import takewhile
 from typing import Final
 
-from wizard.importers.columns.amounts import named_currency
-from wizard.importers.columns.headings import QUOTE_PATTERNS, TERM_PATTERNS
-from wizard.importers.files.tables import Cell, RawTable
-from wizard.importers.price_terms import (
+from wizard.model.inputs.tender import MAX_REQUIREMENT_LENGTH
+from wizard.model.values.units import MONTHS_PER_YEAR
+from wizard.prices.reading.price_terms import (
     currencies_in,
     is_gross_heading,
     marks_in,
@@ -26,12 +25,13 @@ from wizard.importers.price_terms import (
     shown_by_format,
     suggests_gross_prices,
 )
-from wizard.importers.supplier_lines import sentences_of
-from wizard.model.inputs.tender import MAX_REQUIREMENT_LENGTH
-from wizard.model.values.units import MONTHS_PER_YEAR
+from wizard.prices.reading.supplier_lines import sentences_of
+from wizard.tables.columns.amounts import named_currency
+from wizard.tables.columns.headings import QUOTE_PATTERNS, TERM_PATTERNS
+from wizard.tables.files.tables import Cell, RawTable
 from wizard.tender.buyer_files.calculator import Amount
 from wizard.tender.buyer_files.formula_tree import UnknownFormulaError
-from wizard.tender.importer.schedule_columns import MAX_ROWS, cell_words, has_label, sheet_rows, without_label
+from wizard.tender.reading.schedule_columns import MAX_ROWS, cell_words, has_label, sheet_rows, without_label
 from wizard.tender.schedule.cells import FileCells
 from wizard.tender.schedule.form import FormCalculation, Position
 from wizard.tender.schedule.form_lines import FormLine, LineKind

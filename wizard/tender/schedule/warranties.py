@@ -5,11 +5,11 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import NamedTuple
 
-from wizard.flow.offer.bid_blocks import BidBlock
 from wizard.model.parts.warranty import parse_warranty
 from wizard.model.sales.offer import Offer
 from wizard.model.values.text import Text
-from wizard.tender.importer.schedule_columns import has_label
+from wizard.offer.items.bid_blocks import BidBlock
+from wizard.tender.reading.schedule_columns import has_label
 from wizard.tender.schedule.form import Position
 from wizard.tender.schedule.form_lines import FormLine
 

@@ -6,8 +6,8 @@ import re
 from functools import lru_cache
 from typing import Final
 
-from wizard.importers.columns.amounts import named_currency
-from wizard.importers.columns.headings import compile_patterns
+from wizard.tables.columns.amounts import named_currency
+from wizard.tables.columns.headings import compile_patterns
 
 _LABELS: Final = compile_patterns("schedule_labels")
 _WORD: Final = re.compile(r"[^\W\d_]+|\d+(?:\.\d+)*")

@@ -8,10 +8,10 @@ from typing import Any
 
 from PySide6.QtCore import QObject, Signal
 
-from wizard.flow.project.history import UndoHistory
 from wizard.model.inputs.brand import Brand, BrandFile, BrandTextKind
 from wizard.model.values.text import Text
 from wizard.persistence.versions import StoredVersion
+from wizard.project.history import UndoHistory
 from wizard.ui.state.undo import InputDraft, Undoable
 
 

@@ -6,19 +6,19 @@ from collections.abc import Mapping
 from contextlib import suppress
 from functools import partial
 
-from wizard.engine.bill.companion_products import OFFLINE_LEVELS
-from wizard.flow.project.subscriptions import SUBSCRIPTION_PATHS, Product, offered_level, offered_levels, stated_level
-from wizard.flow.scenarios.subscription_choices import (
+from wizard.choices.design.subscription_choices import (
     level_answers,
     price_subscription,
     price_subscriptions,
     subscription_total,
 )
+from wizard.engine.bill.companion_products import OFFLINE_LEVELS
 from wizard.model.inputs.answers import with_answers
 from wizard.model.inputs.standard import SUBSCRIPTION_LEVELS
 from wizard.model.labels.field_table import FIELDS
 from wizard.model.results.change_pricing import PricedChange
 from wizard.model.results.design import Design
+from wizard.project.subscriptions import SUBSCRIPTION_PATHS, Product, offered_level, offered_levels, stated_level
 from wizard.ui.state.pricer import BackgroundPricer
 from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import tr

@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QHBoxLayout, QSizePolicy
 
-from wizard.flow.guided.steps import step_for_field
+from wizard.flow.steps import step_for_field
 from wizard.model.results.sizing_basis import BASIS_TITLE, BasisFact
 from wizard.ui.configurator.capacity_card import ALIGN_RIGHT, ROW_PADDING, SizingCard
 from wizard.ui.text.i18n import localise, tr

@@ -8,7 +8,7 @@ from typing import Final
 from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QComboBox, QHBoxLayout, QVBoxLayout, QWidget
 
-from wizard.flow.capacity_calculator import (
+from wizard.choices.configurator.capacity_calculator import (
     DRIVE_SIZE_HINT,
     REDUNDANCIES,
     CapacityResult,
@@ -18,7 +18,7 @@ from wizard.flow.capacity_calculator import (
     describe_redundancy,
     is_drive_size,
 )
-from wizard.flow.guided.steps import new_project
+from wizard.flow.steps import new_project
 from wizard.model.inputs.project import Preferences
 from wizard.model.results.layout import ReplicatedPool
 from wizard.model.values.faults import InputFault

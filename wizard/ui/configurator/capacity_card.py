@@ -8,7 +8,7 @@ from PySide6.QtCore import QRectF, Qt, Signal
 from PySide6.QtGui import QAccessible, QPainter, QPaintEvent, QResizeEvent
 from PySide6.QtWidgets import QHBoxLayout, QSizePolicy, QVBoxLayout, QWidget
 
-from wizard.flow.results.sizing_bars import (
+from wizard.choices.results.sizing_bars import (
     BarKind,
     SizingBar,
     column_heading,

@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QDialog, QDialogButtonBox, QVBoxLayout, QWidget
 
-from wizard.flow.scenarios.alternatives import Alternative
+from wizard.choices.alternatives.designs import Alternative
 from wizard.model.values.text import Text
 from wizard.ui.configurator.design_columns import DesignColumns
 from wizard.ui.text.i18n import localise, tr

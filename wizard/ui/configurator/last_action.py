@@ -8,9 +8,9 @@ from typing import Final, NamedTuple
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QFrame, QGridLayout, QSizePolicy
 
-from wizard.flow.configurator.keeping import pricer_of
-from wizard.flow.configurator.part_summary import describe_hardware_changes, explain_dearer_reduction
-from wizard.flow.scenarios.alternatives import compare_with_previous
+from wizard.choices.alternatives.designs import compare_with_previous
+from wizard.choices.configurator.keeping import pricer_of
+from wizard.choices.configurator.part_summary import describe_hardware_changes, explain_dearer_reduction
 from wizard.model.inputs.project import Project
 from wizard.model.labels.names import join_texts
 from wizard.model.values.money import ZERO

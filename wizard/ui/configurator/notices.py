@@ -8,9 +8,9 @@ from typing import Final
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QBoxLayout, QFrame, QVBoxLayout, QWidget
 
-from wizard.flow.guided.steps import StepId
-from wizard.flow.results.outcome import offered_solution
-from wizard.flow.scenarios.main_findings import is_mended_on_availability
+from wizard.choices.design.main_findings import is_mended_on_availability
+from wizard.flow.outcome import offered_solution
+from wizard.flow.steps import StepId
 from wizard.model.labels.names import LEVEL_LABELS
 from wizard.model.results.change_pricing import PricedChange
 from wizard.model.results.findings import Finding

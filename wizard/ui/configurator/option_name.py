@@ -6,7 +6,7 @@ from PySide6.QtCore import Qt, Signal
 from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import QHBoxLayout, QLabel, QLineEdit, QVBoxLayout, QWidget
 
-from wizard.flow.results.comparison import MAX_TITLE_LENGTH
+from wizard.choices.results.comparison import MAX_TITLE_LENGTH
 from wizard.ui.text.i18n import tr
 from wizard.ui.widgets.base import create_button
 from wizard.ui.widgets.wrapping_row import WrappingRow

@@ -7,8 +7,8 @@ from collections.abc import Sequence
 from PySide6.QtCore import QSize, Qt, Signal
 from PySide6.QtWidgets import QGridLayout, QHBoxLayout, QPushButton, QVBoxLayout, QWidget
 
-from wizard.flow.scenarios.alternative_rows import describe_caveat
-from wizard.flow.scenarios.alternatives import Alternative, Alternatives
+from wizard.choices.alternatives.alternative_rows import describe_caveat
+from wizard.choices.alternatives.designs import Alternative, Alternatives
 from wizard.ui.text.i18n import localise, tr
 from wizard.ui.widgets.base import Card, clear_layout, create_button, create_label, not_none
 from wizard.ui.widgets.column_table import LABEL_WIDTH

@@ -7,10 +7,10 @@ from collections.abc import Iterator, Sequence
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QHBoxLayout, QVBoxLayout, QWidget
 
-from wizard.flow.scenarios.design_notices import DesignNotice, design_notices
-from wizard.flow.scenarios.design_prices import FurtherPrices
-from wizard.flow.scenarios.main_findings import open_warnings_and_blockers
-from wizard.flow.scenarios.priced_hardware import lost_priced_parts
+from wizard.choices.design.design_notices import DesignNotice, design_notices
+from wizard.choices.design.design_prices import FurtherPrices
+from wizard.choices.design.main_findings import open_warnings_and_blockers
+from wizard.choices.design.priced_hardware import lost_priced_parts
 from wizard.model.results.assessment import Assessment
 from wizard.model.results.findings import Finding
 from wizard.model.values.judgement import Level

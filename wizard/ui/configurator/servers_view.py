@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from wizard.documents.formatting import Formatter
-from wizard.flow.offer.accepted_warnings import unaccepted_findings
-from wizard.flow.results.verdict import verdict_question
+from wizard.choices.current_setup.verdict import verdict_question
+from wizard.documents.wording.formatting import Formatter
 from wizard.model.results.assessment import Assessment
+from wizard.offer.checks.accepted_warnings import unaccepted_findings
 from wizard.ui.configurator.details import DetailView
 from wizard.ui.runtime.scheduler import WorkSteps
 from wizard.ui.state.session import Session

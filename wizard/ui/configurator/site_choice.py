@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from PySide6.QtCore import Signal
 
-from wizard.flow.configurator.rows import site_choices
+from wizard.choices.configurator.rows import site_choices
 from wizard.model.results.design import Design
 from wizard.ui.state.session import Session
 from wizard.ui.widgets.base import ComboBox

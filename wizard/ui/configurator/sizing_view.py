@@ -9,12 +9,12 @@ from typing import Final
 from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QScrollArea, QWidget
 
-from wizard.documents.formatting import Formatter
-from wizard.flow.configurator.rows import shown_site
-from wizard.flow.results.explaining import explain_capacity, explain_need
-from wizard.flow.results.sites import describe_standby
-from wizard.flow.results.sizing_bars import column_heading
-from wizard.flow.scenarios.main_findings import summarise_deviations
+from wizard.choices.configurator.rows import shown_site
+from wizard.choices.design.main_findings import summarise_deviations
+from wizard.choices.results.explaining import explain_capacity, explain_need
+from wizard.choices.results.sizing_bars import column_heading
+from wizard.choices.sites.site_loss import describe_standby
+from wizard.documents.wording.formatting import Formatter
 from wizard.model.results.assessment import Assessment
 from wizard.model.results.design import Design
 from wizard.model.results.findings import SITE_LINKS_RULE

@@ -8,9 +8,9 @@ from typing import Final
 from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QFrame, QHBoxLayout, QPushButton, QWidget
 
-from wizard.flow.configurator.tabs import OWN_DESIGN, DesignTab, design_tabs, name_other_topology, repeated_standards
-from wizard.flow.results.changes import signed_number
-from wizard.flow.results.outcome import budget_shortfall, offered_concessions
+from wizard.choices.configurator.tabs import OWN_DESIGN, DesignTab, design_tabs, name_other_topology, repeated_standards
+from wizard.choices.results.changes import signed_number
+from wizard.flow.outcome import budget_shortfall, offered_concessions
 from wizard.model.inputs.project import Project
 from wizard.model.results.assessment import Assessment
 from wizard.model.results.change_pricing import PricedChange

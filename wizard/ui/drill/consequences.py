@@ -7,8 +7,8 @@ from typing import Final
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QHBoxLayout, QVBoxLayout, QWidget
 
-from wizard.documents.drill_labels import DRILL_QUESTIONS, REMEDY_HEADING, drill_answers
-from wizard.documents.formatting import truncate_line
+from wizard.documents.wording.drill_labels import DRILL_QUESTIONS, REMEDY_HEADING, drill_answers
+from wizard.documents.wording.formatting import truncate_line
 from wizard.model.results.failures import Failure
 from wizard.model.values.text import Text
 from wizard.ui.text import screen_reader

@@ -9,7 +9,7 @@ from PySide6.QtCore import Signal
 from PySide6.QtGui import QAction
 from PySide6.QtWidgets import QMenu, QWidget
 
-from wizard.flow.results.failure_list import worded_titles
+from wizard.choices.results.failure_list import worded_titles
 from wizard.model.results.failures import Device, DeviceKind
 from wizard.model.values.text import Text
 from wizard.ui.text.i18n import localise

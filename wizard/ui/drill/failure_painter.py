@@ -8,7 +8,7 @@ from PySide6.QtCore import QModelIndex, QPersistentModelIndex, QRect, QRectF, Qt
 from PySide6.QtGui import QFont, QFontMetrics, QPainter, QPen
 from PySide6.QtWidgets import QStyledItemDelegate, QStyleOptionViewItem, QTableView
 
-from wizard.flow.results.failure_list import FailureRow
+from wizard.choices.results.failure_list import FailureRow
 from wizard.model.results.failures import SERVICE_STATE_LABELS, ServiceState
 from wizard.model.values.text import Text
 from wizard.ui import theme

@@ -9,8 +9,8 @@ from PySide6.QtCore import Qt, Signal
 from PySide6.QtGui import QFocusEvent, QKeyEvent, QMouseEvent, QResizeEvent
 from PySide6.QtWidgets import QAbstractItemView
 
-from wizard.documents.drill_labels import FAILURE_HEADING
-from wizard.flow.results.failure_list import FailureRow
+from wizard.choices.results.failure_list import FailureRow
+from wizard.documents.wording.drill_labels import FAILURE_HEADING
 from wizard.model.results.failures import SERVICE_STATE_LABELS, Failure
 from wizard.ui.drill.failure_painter import HEADING_HEIGHT, STATE_HEADING, FailurePainter
 from wizard.ui.models.grid import AnyModelIndex

@@ -9,8 +9,8 @@ from PySide6.QtCore import QSignalBlocker
 from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QHBoxLayout, QWidget
 
+from wizard.choices.results.failure_list import FailureRow, list_failures, worded_titles
 from wizard.documents.drawings.system.picture import View, main_devices, shows_all_clusters, site_number
-from wizard.flow.results.failure_list import FailureRow, list_failures, worded_titles
 from wizard.model.parts.standby import standby_site_label
 from wizard.model.results.design import Design
 from wizard.model.results.failures import Device, Failure, simulated_site_label

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from PySide6.QtWidgets import QAbstractButton, QCheckBox, QDialog, QHBoxLayout, QRadioButton, QVBoxLayout, QWidget
 
-from wizard.flow.export.copies import CopyChoice
+from wizard.sending.copies import CopyChoice
 from wizard.ui.text.i18n import tr
 from wizard.ui.theme import apply_style_sheet
 from wizard.ui.widgets.base import create_button, create_label

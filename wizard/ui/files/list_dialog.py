@@ -9,9 +9,9 @@ from typing import Final, cast
 from PySide6.QtCore import QSize, Qt, Signal
 from PySide6.QtWidgets import QDialog, QFrame, QHBoxLayout, QPushButton, QVBoxLayout, QWidget
 
-from wizard.flow.inventory.importing import store_inventory
-from wizard.flow.inventory.machine_lists import MachineList
-from wizard.flow.inventory.updating import compare_inventories
+from wizard.inventory.importing import store_inventory
+from wizard.inventory.machine_lists import MachineList
+from wizard.inventory.updating import compare_inventories
 from wizard.model.imported.column_meanings import SumCompared, TableInterpretation
 from wizard.model.inputs.stored_inventory import StoredInventory
 from wizard.ui.inventory.column_mapping import VM_MAPPABLE_FIELDS, ColumnMappingView

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from wizard.flow.installation.plan import with_handover_override
+from wizard.handover.installation.plan import with_handover_override
 from wizard.model.delivery.handover import Entry, HandoverPlan
 from wizard.model.inputs.project import Project
 from wizard.model.labels.names import join_texts

@@ -6,9 +6,9 @@ from typing import Any, Final
 
 from PySide6.QtWidgets import QVBoxLayout, QWidget
 
-from wizard.flow.installation.plan import with_handover_override
-from wizard.flow.inventory.vm_search import VmSearch
 from wizard.handover.documents.guest_list import GUEST_COLUMNS, copy_time_note
+from wizard.handover.installation.plan import with_handover_override
+from wizard.inventory.vm_search import VmSearch
 from wizard.model.delivery.handover import Guest, HandoverPlan
 from wizard.model.inputs.project import Project
 from wizard.model.labels.names import join_texts

@@ -11,7 +11,7 @@ from PySide6.QtCore import QSize, Qt, Signal
 from PySide6.QtGui import QFont, QFontMetrics
 from PySide6.QtWidgets import QFrame, QGridLayout, QLabel, QVBoxLayout, QWidget
 
-from wizard.flow.inventory.machine_lists import is_guessed_column
+from wizard.inventory.machine_lists import is_guessed_column
 from wizard.model.imported.column_meanings import ColumnMeaning, TableInterpretation
 from wizard.model.values.data_rates import COMMON_RATE_UNITS
 from wizard.model.values.text import Text

@@ -5,12 +5,12 @@ from __future__ import annotations
 from dataclasses import replace
 from operator import attrgetter
 
-from wizard.flow.project.site_layout import site_names
-from wizard.importers.columns.headings import GUEST_HEADINGS
 from wizard.model.inputs.project import Project
 from wizard.model.inputs.workload import GuestGroup
 from wizard.model.values.text import Language, Text
 from wizard.model.values.units import GIB
+from wizard.project.site_layout import site_names
+from wizard.tables.columns.headings import GUEST_HEADINGS
 from wizard.ui.inventory.place_columns import main_site_label
 from wizard.ui.models.columns import CellOption, EditableColumn
 from wizard.ui.text.equipment import GpuCodec

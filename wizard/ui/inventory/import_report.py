@@ -9,8 +9,8 @@ from typing import Final
 from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QHBoxLayout, QVBoxLayout, QWidget
 
-from wizard.flow.inventory.marks import with_notes_settled
-from wizard.flow.inventory.migration_obstacles import migration_summary
+from wizard.inventory.marks import with_notes_settled
+from wizard.inventory.migration_obstacles import migration_summary
 from wizard.model.inputs.stored_inventory import ImportNote, StoredInventory
 from wizard.model.values.text import Text
 from wizard.ui.state.inventory_imports import last_import

@@ -9,7 +9,7 @@ from PySide6.QtCore import QModelIndex, QRect, Qt, Signal
 from PySide6.QtGui import QFont, QFontMetrics, QPainter
 from PySide6.QtWidgets import QFrame, QGridLayout, QHBoxLayout
 
-from wizard.flow.inventory.marks import marked_cells, other_doubts, with_cell_typed, with_notes_settled
+from wizard.inventory.marks import marked_cells, other_doubts, with_cell_typed, with_notes_settled
 from wizard.model.imported.column_meanings import SKIP_ROWS
 from wizard.model.inputs.stored_inventory import ImportNote
 from wizard.model.values.text import Text
@@ -26,7 +26,7 @@ from wizard.ui.widgets.tables.table import RowsTable
 from wizard.ui.widgets.wrapping_row import WrappingRow
 
 if TYPE_CHECKING:
-    from wizard.flow.inventory.machine_lists import ColumnAnswers
+    from wizard.inventory.machine_lists import ColumnAnswers
 
 _PADDING: Final = 9
 _ORIGINAL_PIXELS: Final = 12
@@ -169,7 +169,7 @@ class MarkBand(QFrame):
             self.setTabOrder(self._next, button)
 
     def _list_answers(self, note: ImportNote) -> list[tuple[str, ColumnAnswers]]:
-        from wizard.flow.inventory.importing import table_questions  # slow to import
+        from wizard.inventory.importing import table_questions  # slow to import
 
         machines = latest_list(self._session, note)
         if machines is None or machines.inventory is None:

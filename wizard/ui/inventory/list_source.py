@@ -18,7 +18,7 @@ from wizard.ui.widgets.collapsible import CollapsibleSection
 from wizard.ui.widgets.tables.table import RowsTable
 
 if TYPE_CHECKING:
-    from wizard.flow.inventory.machine_lists import MachineList
+    from wizard.inventory.machine_lists import MachineList
 
 _MAX_UNFOLDED_ROWS: Final = 3
 _MAX_HEADINGS: Final = 3

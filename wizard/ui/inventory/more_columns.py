@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from operator import attrgetter
 
-from wizard.flow.project.site_layout import branch_sites
 from wizard.model.inputs.workload import GuestGroup
 from wizard.model.values.text import Text
+from wizard.project.site_layout import branch_sites
 from wizard.ui.inventory.guest_columns import MAIN_COLUMNS
 from wizard.ui.text.i18n import localise, tr
 from wizard.ui.widgets.fields.project_fields import FoldedSection

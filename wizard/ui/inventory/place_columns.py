@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from typing import Final
 
-from wizard.flow.project.site_layout import site_names
 from wizard.model.inputs.project import Project
 from wizard.model.inputs.site_settings import default_site_name, further_clusters
 from wizard.model.parts.servers import Placed
 from wizard.model.values.text import Text
+from wizard.project.site_layout import site_names
 from wizard.ui.models.columns import CellOption, EditableColumn
 from wizard.ui.text.i18n import tr
 from wizard.ui.text.parsers import TextCodec

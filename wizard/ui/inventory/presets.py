@@ -5,10 +5,10 @@ from __future__ import annotations
 from PySide6.QtGui import QAction
 from PySide6.QtWidgets import QMenu, QWidget
 
-from wizard.flow.project.applications import application_group
-from wizard.flow.project.desktops import DESKTOP_LABELS, desktop_group
-from wizard.flow.project.presets import load_presets
 from wizard.model.results.gpu import BROKER_NOTICE
+from wizard.project.applications import application_group
+from wizard.project.desktops import DESKTOP_LABELS, desktop_group
+from wizard.project.presets import load_presets
 from wizard.ui.text.i18n import current_language, localise, tr
 from wizard.ui.widgets.base import create_button, create_label
 from wizard.ui.widgets.tables.table import RowsTable

@@ -12,7 +12,7 @@ from wizard.ui.text import i18n
 
 
 class Regrouping(Protocol):
-    """A function of :mod:`wizard.flow.inventory.regrouping` with its other arguments bound."""
+    """A function of :mod:`wizard.inventory.regrouping` with its other arguments bound."""
 
     def __call__(self, project: Project, *, language: Language) -> Project: ...
 

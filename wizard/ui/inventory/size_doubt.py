@@ -6,10 +6,10 @@ from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QVBoxLayout, QWidget
 
 from wizard.engine.requirements.size_doubts import find_huge_vm, likelier_memory, question_memory
-from wizard.flow.project.answers import with_answer
-from wizard.flow.project.planning_rules import project_rules
 from wizard.model.inputs.workload import GuestGroup
 from wizard.model.values.text import Text
+from wizard.project.answers import with_answer
+from wizard.project.planning_rules import project_rules
 from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import localise, tr
 from wizard.ui.widgets.base import create_button, create_label

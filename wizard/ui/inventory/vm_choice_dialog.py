@@ -9,8 +9,8 @@ from PySide6.QtCore import Qt
 from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import QDialog, QHBoxLayout, QPushButton, QVBoxLayout, QWidget
 
-from wizard.flow.inventory.vm_choice import TickField, TickList, VmKey, count_vms, with_vms_left_out
-from wizard.flow.scenarios.vm_choice_price import VM_CHOICE_TITLES, VmChoicePrice, price_vm_choice
+from wizard.choices.sites.vm_choice_price import VM_CHOICE_TITLES, VmChoicePrice, price_vm_choice
+from wizard.inventory.vm_choice import TickField, TickList, VmKey, count_vms, with_vms_left_out
 from wizard.model.inputs.project import Project
 from wizard.model.results.change_pricing import ChangePricer
 from wizard.model.values.text import Language, Text

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from PySide6.QtWidgets import QHBoxLayout, QWidget
 
-from wizard.flow.inventory.vm_choice import TickField, backup_coverage, describe_backup_coverage, standby_coverage
-from wizard.flow.results.outcome import offered_solution
+from wizard.flow.outcome import offered_solution
+from wizard.inventory.vm_choice import TickField, backup_coverage, describe_backup_coverage, standby_coverage
 from wizard.model.values.text import Text
 from wizard.ui.inventory.vm_choice_dialog import VmChoiceDialog
 from wizard.ui.state.session import Session

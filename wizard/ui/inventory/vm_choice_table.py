@@ -8,8 +8,8 @@ from PySide6.QtCore import Qt
 from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import QStyledItemDelegate
 
-from wizard.flow.inventory.vm_choice import TickList, VmEntry
-from wizard.flow.scenarios.vm_choice_price import VM_CHOICE_TITLES
+from wizard.choices.sites.vm_choice_price import VM_CHOICE_TITLES
+from wizard.inventory.vm_choice import TickList, VmEntry
 from wizard.model.labels.names import site_label
 from wizard.model.values.text import Text
 from wizard.ui.models.records import CHECK_COLUMN, CheckableRecordsModel, RecordColumn

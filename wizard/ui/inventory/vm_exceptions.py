@@ -9,8 +9,8 @@ from typing import Any, Final
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QMenu, QPushButton, QVBoxLayout, QWidget
 
-from wizard.flow.inventory.regrouping import with_vm_choices
-from wizard.flow.inventory.vm_search import ListedVm, VmSearch
+from wizard.inventory.regrouping import with_vm_choices
+from wizard.inventory.vm_search import ListedVm, VmSearch
 from wizard.model.imported.vm_proposals import PLAN_LABELS
 from wizard.model.values.text import Text
 from wizard.ui.inventory.regroup import apply_regrouping

@@ -6,8 +6,8 @@ from functools import partial
 
 from PySide6.QtWidgets import QHBoxLayout
 
-from wizard.flow.inventory.regrouping import with_own_rows
-from wizard.flow.inventory.vm_search import ListedVm, VmSearch
+from wizard.inventory.regrouping import with_own_rows
+from wizard.inventory.vm_search import ListedVm, VmSearch
 from wizard.model.imported.source_clusters import source_label
 from wizard.model.inputs.stored_inventory import POWER_LABELS, Location
 from wizard.model.values.text import Text

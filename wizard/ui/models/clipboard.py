@@ -6,7 +6,7 @@ import re
 from collections.abc import Iterable, Sequence
 from typing import Final
 
-from wizard.importers.files.csvtext import parse_aligned_table, quote_ditto_marks
+from wizard.tables.files.csvtext import parse_aligned_table, quote_ditto_marks
 
 _CELL_PATTERN: Final = re.compile(r'"((?:[^"]|"")*)"(?=[\t\n]|$)|([^\t\n]*)')
 """One tab-separated cell, quoted if it has a tab or line break. Unquoted cells may contain quotes."""

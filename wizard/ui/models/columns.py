@@ -33,7 +33,7 @@ class EditableColumn:
     field: str = ""
     """Name of the row's field, if it differs from the column key."""
     heading_aliases: tuple[str, ...] = ()
-    """Other headings for this column in external tables (:mod:`wizard.importers.columns.headings`)."""
+    """Other headings for this column in external tables (:mod:`wizard.tables.columns.headings`)."""
 
     guess_option: Callable[[str], Any] | None = None
     """Returns the option for a pasted text that is none of the choices."""

@@ -10,10 +10,9 @@ from typing import Any, NamedTuple
 from pydantic import BaseModel
 from PySide6.QtCore import QObject, QPersistentModelIndex, Qt
 
-from wizard.flow.guided.glossary import terms_in_templates
-from wizard.flow.project.answers import get_answer, with_answer
 from wizard.model.inputs.project import Project
 from wizard.model.values.text import Text
+from wizard.project.answers import get_answer, with_answer
 from wizard.ui import theme
 from wizard.ui.models.columns import EditableColumn
 from wizard.ui.models.grid import AnyModelIndex, BaseTableModel, draft_role_data
@@ -21,6 +20,7 @@ from wizard.ui.models.row_texts import RowTextCache
 from wizard.ui.state.session import Session
 from wizard.ui.state.undo import InputDraft
 from wizard.ui.text import i18n
+from wizard.ui.text.glossary import terms_in_templates
 from wizard.ui.text.i18n import escape_tooltip
 from wizard.ui.text.parsers import INPUT_ERRORS, describe_input_error
 

@@ -6,12 +6,12 @@ from decimal import Decimal
 from fractions import Fraction
 from typing import Final
 
-from wizard.documents.formatting import Formatter
-from wizard.flow.project.planning_rules import rule_area, with_rule_value
+from wizard.documents.wording.formatting import Formatter
 from wizard.model.inputs.project import Project
 from wizard.model.values.exchange import DEFAULTS_CURRENCY
 from wizard.model.values.rulebook import Rule
 from wizard.model.values.text import Text
+from wizard.project.planning_rules import rule_area, with_rule_value
 from wizard.ui.models.columns import EditableColumn
 from wizard.ui.models.editable_records import EditableRecordsModel
 from wizard.ui.state.session import Session

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
-from wizard.flow.configurator.keeping import keeping_with_catalogue
+from wizard.choices.configurator.keeping import keeping_with_catalogue
 from wizard.model.parts.catalogue import Catalogue
 from wizard.model.results.design import Design
 from wizard.model.values.text import Text

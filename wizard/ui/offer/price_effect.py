@@ -8,7 +8,7 @@ from typing import Final
 
 from PySide6.QtCore import Qt, QTimer
 
-from wizard.flow.prices.effect import PriceEffect, ShownOffer
+from wizard.prices.catalogue.effect import PriceEffect, ShownOffer
 from wizard.ui.runtime.worker import WorkResult
 from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import localise, tr

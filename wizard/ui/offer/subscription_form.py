@@ -11,18 +11,18 @@ from typing import Any, Final, get_args
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QDialog, QGridLayout, QHBoxLayout, QVBoxLayout, QWidget
 
-from wizard.flow.offer.subscription_prices import (
+from wizard.model.labels.names import join_texts
+from wizard.model.parts.catalogue import Catalogue, Subscription
+from wizard.model.values.faults import InputFault
+from wizard.model.values.text import Text
+from wizard.offer.items.subscription_prices import (
     LIST_VALID_DAYS,
     follows_base,
     list_amount,
     listed_subscriptions,
 )
-from wizard.flow.prices.effect import catalogue_effect
-from wizard.flow.prices.part_edits import renew_subscription_prices, reseller_discount
-from wizard.model.labels.names import join_texts
-from wizard.model.parts.catalogue import Catalogue, Subscription
-from wizard.model.values.faults import InputFault
-from wizard.model.values.text import Text
+from wizard.prices.catalogue.effect import catalogue_effect
+from wizard.prices.catalogue.part_edits import renew_subscription_prices, reseller_discount
 from wizard.ui.offer.price_effect import PriceEffectLabel
 from wizard.ui.state.session import Session
 from wizard.ui.text import i18n

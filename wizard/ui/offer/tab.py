@@ -7,7 +7,7 @@ from dataclasses import dataclass
 
 from PySide6.QtWidgets import QVBoxLayout, QWidget
 
-from wizard.documents.formatting import Formatter
+from wizard.documents.wording.formatting import Formatter
 from wizard.model.sales.offer import Offer
 from wizard.model.values.text import Text
 from wizard.ui.runtime.scheduler import WorkSteps

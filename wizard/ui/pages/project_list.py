@@ -15,11 +15,11 @@ from PySide6.QtGui import QHideEvent, QKeyEvent
 from PySide6.QtWidgets import QAbstractItemView, QHBoxLayout, QHeaderView, QSizePolicy, QVBoxLayout, QWidget
 
 from wizard.checkpoint import with_checkpoints
-from wizard.flow.export.status import OFFER_STATE_LABELS, revision_state
 from wizard.model.values.faults import describe_os_error
 from wizard.model.values.text import Text
 from wizard.persistence.home import PROJECT_FOLDER_SETTING
 from wizard.persistence.project_folders import PROJECT_SUFFIX, ProjectSummary, find_project_files, read_summary
+from wizard.sending.status import OFFER_STATE_LABELS, revision_state
 from wizard.ui.models.records import RecordColumn, RecordsModel
 from wizard.ui.runtime.exception_guard import guard_exceptions
 from wizard.ui.runtime.worker import ShareReader, WorkResult

@@ -7,11 +7,11 @@ from typing import Any
 
 from PySide6.QtCore import QObject, Signal
 
-from wizard.flow.prices.part_edits import copy_part, edit_part, remove_part
-from wizard.flow.project.history import UndoHistory
 from wizard.model.parts.catalogue import Catalogue, Part
 from wizard.model.values.text import Text
 from wizard.persistence.versions import StoredVersion
+from wizard.prices.catalogue.part_edits import copy_part, edit_part, remove_part
+from wizard.project.history import UndoHistory
 from wizard.ui.state.session import Session
 from wizard.ui.state.undo import InputDraft, Undoable
 from wizard.ui.text import i18n

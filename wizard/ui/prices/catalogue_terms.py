@@ -5,15 +5,15 @@ from __future__ import annotations
 from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QHBoxLayout, QVBoxLayout, QWidget
 
-from wizard.flow.offer.subscription_list import describe_ending_subscriptions
-from wizard.flow.prices.part_edits import (
+from wizard.model.parts.catalogue import DEFAULT_PRICE_VALID_DAYS
+from wizard.model.values.money import ZERO
+from wizard.model.values.text import Text
+from wizard.offer.items.subscription_list import describe_ending_subscriptions
+from wizard.prices.catalogue.part_edits import (
     extend_prices,
     reseller_discount,
     with_reseller_discount,
 )
-from wizard.model.parts.catalogue import DEFAULT_PRICE_VALID_DAYS
-from wizard.model.values.money import ZERO
-from wizard.model.values.text import Text
 from wizard.ui.offer.subscription_form import RENEW_SUBSCRIPTIONS, CatalogueChange, SubscriptionForm
 from wizard.ui.prices.catalogue_editor import CatalogueEditor
 from wizard.ui.prices.exchange_rates import ExchangeRateRows

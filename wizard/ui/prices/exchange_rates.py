@@ -7,9 +7,9 @@ from datetime import date
 
 from PySide6.QtWidgets import QHBoxLayout, QVBoxLayout, QWidget
 
-from wizard.flow.prices.currencies import describe_rate, other_currencies, with_rate
 from wizard.model.values.exchange import MissingRate
 from wizard.model.values.text import Text
+from wizard.prices.currencies import describe_rate, other_currencies, with_rate
 from wizard.ui.prices.catalogue_editor import CatalogueEditor
 from wizard.ui.text import i18n
 from wizard.ui.text.i18n import localise, tr

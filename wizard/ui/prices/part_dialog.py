@@ -8,13 +8,13 @@ from decimal import Decimal
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QDialog, QFrame, QHBoxLayout, QVBoxLayout, QWidget
 
-from wizard.flow.prices.described_parts import draft_part
-from wizard.flow.prices.part_drafts import PartDraft, draft_of
-from wizard.flow.prices.part_edits import add_part, change_part, new_price, part_group_name
 from wizard.model.labels.names import PART_GROUP_LABELS
 from wizard.model.parts.catalogue import Catalogue, Part, Price
 from wizard.model.values.faults import InputFault
 from wizard.model.values.text import Text
+from wizard.prices.catalogue.part_edits import add_part, change_part, new_price, part_group_name
+from wizard.prices.parts.described_parts import draft_part
+from wizard.prices.parts.part_drafts import PartDraft, draft_of
 from wizard.ui.prices.catalogue_editor import CatalogueEditor
 from wizard.ui.prices.part_form import PartForm, form_fields
 from wizard.ui.state.session import Session

@@ -11,11 +11,11 @@ from pydantic import BaseModel
 from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QCheckBox, QGridLayout, QHBoxLayout, QVBoxLayout, QWidget
 
-from wizard.flow.prices.field_labels import FIELD_LABELS, field_label, value_label
-from wizard.flow.prices.part_drafts import PartDraft, known_values
 from wizard.model.parts.catalogue import OPTION_LISTS, Catalogue, Part
 from wizard.model.values.faults import InputFault
 from wizard.model.values.text import Text
+from wizard.prices.parts.field_labels import FIELD_LABELS, field_label, value_label
+from wizard.prices.parts.part_drafts import PartDraft, known_values
 from wizard.ui.text import i18n
 from wizard.ui.text.i18n import localise, tr
 from wizard.ui.text.parsers import FieldCodec, NumberCodec, SizeCodec, TextCodec, describe_input_error

@@ -9,11 +9,11 @@ from typing import Final, NamedTuple
 from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QGridLayout, QWidget
 
-from wizard.flow.prices.articles import row_key
-from wizard.flow.prices.new_parts import draft_row
-from wizard.flow.prices.part_drafts import PartDraft
 from wizard.model.imported.price_list import PartQuestion
 from wizard.model.parts.catalogue import Catalogue
+from wizard.prices.parts.articles import row_key
+from wizard.prices.parts.new_parts import draft_row
+from wizard.prices.parts.part_drafts import PartDraft
 from wizard.ui.prices.part_form import PartForm
 from wizard.ui.text.i18n import tr
 from wizard.ui.widgets.base import Card, clear_layout, create_button, create_label, create_separator

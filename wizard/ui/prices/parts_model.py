@@ -8,11 +8,11 @@ from typing import Any, Final
 
 from PySide6.QtCore import QObject, Qt
 
-from wizard.flow.prices.field_labels import describe_assumed
 from wizard.model.inputs.project import Project
 from wizard.model.labels.names import describe_servers_of
 from wizard.model.parts.catalogue import HostedBackup, Part, Price, Subscription
 from wizard.model.values.text import Text
+from wizard.prices.parts.field_labels import describe_assumed
 from wizard.ui import theme
 from wizard.ui.models.columns import CellOption, EditableColumn
 from wizard.ui.models.grid import RECORD_ROLE, AnyModelIndex, BaseTableModel, draft_role_data

@@ -5,12 +5,12 @@ from __future__ import annotations
 from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QGridLayout, QWidget
 
-from wizard.flow.prices.new_parts import NEW_PART
-from wizard.flow.prices.products import class_contradictions, product_classes
-from wizard.flow.prices.review import ReviewedRow, group_for_row
 from wizard.model.labels.names import PART_GROUP_LABELS, join_texts
 from wizard.model.parts.catalogue import Catalogue, Part
 from wizard.model.values.text import Text
+from wizard.prices.parts.new_parts import NEW_PART
+from wizard.prices.parts.products import class_contradictions, product_classes
+from wizard.prices.price_lists.review import ReviewedRow, group_for_row
 from wizard.ui.text import i18n
 from wizard.ui.text.i18n import localise, tr
 from wizard.ui.widgets.base import ComboBox, create_button, create_label

@@ -8,21 +8,21 @@ from typing import Any, Final, NamedTuple
 from PySide6.QtCore import Qt, QTimer, Signal
 from PySide6.QtWidgets import QCheckBox, QFrame, QHBoxLayout, QVBoxLayout, QWidget
 
-from wizard.flow.prices.configured_server import (
-    CONTENT_GROUPS,
-    ConfiguredServer,
-    draft_chassis,
-    draft_content,
-)
-from wizard.flow.prices.described_parts import draft_as
-from wizard.flow.prices.part_drafts import PartDraft
-from wizard.importers.quotes.contents import with_counted_ports
-from wizard.importers.server_quote import format_contents, parse_contents
 from wizard.model.labels.names import PART_GROUP_LABELS
 from wizard.model.parts.catalogue import Catalogue, ServerContent
 from wizard.model.parts.server_quote import ServerQuote
 from wizard.model.values.faults import InputFault
 from wizard.model.values.text import Text
+from wizard.prices.parts.described_parts import draft_as
+from wizard.prices.parts.part_drafts import PartDraft
+from wizard.prices.quotes.configured_server import (
+    CONTENT_GROUPS,
+    ConfiguredServer,
+    draft_chassis,
+    draft_content,
+)
+from wizard.prices.reading.quotes.contents import with_counted_ports
+from wizard.prices.reading.server_quote import format_contents, parse_contents
 from wizard.ui.models.records import RecordColumn
 from wizard.ui.prices.part_form import PartForm, form_fields
 from wizard.ui.text import i18n

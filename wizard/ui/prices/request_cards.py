@@ -10,9 +10,9 @@ from typing import Final
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QHBoxLayout
 
-from wizard.flow.prices.request_outcome import RequestOutcome
 from wizard.model.parts.stated_terms import StatedTerms
 from wizard.model.values.text import Text
+from wizard.prices.requests.request_outcome import RequestOutcome
 from wizard.ui.offer.items.margin import margin_line, margin_placeholder
 from wizard.ui.offer.items.side_cards import SideCard
 from wizard.ui.text.i18n import current_language, localise, tr

@@ -12,17 +12,17 @@ from PySide6.QtCore import Qt, Signal
 from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QBoxLayout, QHBoxLayout, QVBoxLayout, QWidget
 
-from wizard.flow.prices.request_outcome import RequestOutcome, RequestPricer
-from wizard.flow.prices.request_review import RequestReview, review_request
-from wizard.flow.prices.returned_request import RequestChoices, read_answer
-from wizard.flow.prices.supplier_quote import with_offer_margin
-from wizard.flow.prices.terms_in_use import quote_terms
 from wizard.model.imported.price_list import PriceTable
 from wizard.model.inputs.project import Project
 from wizard.model.parts.stated_terms import TermsInUse
 from wizard.model.sales.offer import Offer
 from wizard.model.values.faults import InputFault
 from wizard.model.values.text import Language
+from wizard.prices.quotes.supplier_quote import with_offer_margin
+from wizard.prices.requests.request_outcome import RequestOutcome, RequestPricer
+from wizard.prices.requests.request_review import RequestReview, review_request
+from wizard.prices.requests.returned_request import RequestChoices, read_answer
+from wizard.prices.terms_in_use import quote_terms
 from wizard.ui.prices.request_cards import CostCard, OfferCard
 from wizard.ui.prices.request_table import RequestTable
 from wizard.ui.runtime.exception_guard import guard_exceptions

@@ -9,10 +9,10 @@ from typing import Final
 from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QApplication, QFrame, QHBoxLayout, QLabel, QSizePolicy, QVBoxLayout, QWidget
 
-from wizard.flow.prices.request_review import RequestReview, ReviewRow
-from wizard.flow.prices.supplier_quote import ROLE_LABELS
 from wizard.model.sales.offer import Offer
 from wizard.model.values.text import Text
+from wizard.prices.quotes.supplier_quote import ROLE_LABELS
+from wizard.prices.requests.request_review import RequestReview, ReviewRow
 from wizard.ui.runtime.scheduler import WorkSteps
 from wizard.ui.text.i18n import current_language, localise, tr
 from wizard.ui.theme import SCROLL_BAR_WIDTH

@@ -11,12 +11,12 @@ from typing import Any, Final, NamedTuple
 from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QHBoxLayout, QVBoxLayout, QWidget
 
-from wizard.flow.prices.currencies import checked_rate
 from wizard.model.parts.stated_terms import Doubt, Term
 from wizard.model.values.exchange import MAGNITUDES, ExchangeRates
 from wizard.model.values.faults import InputFault
 from wizard.model.values.money import ZERO
 from wizard.model.values.text import Text
+from wizard.prices.currencies import checked_rate
 from wizard.ui.runtime.scheduler import discard_widget
 from wizard.ui.text import i18n
 from wizard.ui.text.i18n import localise, tr

@@ -6,16 +6,16 @@ from functools import partial
 
 from PySide6.QtWidgets import QCheckBox, QHBoxLayout, QVBoxLayout, QWidget
 
-from wizard.flow.project.house_standard import (
+from wizard.model.inputs.answers import with_answers
+from wizard.model.inputs.standard import STANDARD_RULE_LABELS, STANDARD_RULES, StandardRule
+from wizard.model.values.text import Text
+from wizard.project.house_standard import (
     HOUSE_STANDARD_SETTING,
     HouseStandard,
     house_standard_of,
     read_house_standard,
     with_house_standard,
 )
-from wizard.model.inputs.answers import with_answers
-from wizard.model.inputs.standard import STANDARD_RULE_LABELS, STANDARD_RULES, StandardRule
-from wizard.model.values.text import Text
 from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import localise, tr
 from wizard.ui.widgets.base import create_button, create_label, set_checked_silently

@@ -6,9 +6,9 @@ from typing import Final
 
 from PySide6.QtWidgets import QCheckBox, QHBoxLayout
 
-from wizard.flow.project.planning_rules import planning_rules, with_rule_value
 from wizard.model.values.rulebook import Rule, Rulebook
 from wizard.model.values.text import Text
+from wizard.project.planning_rules import planning_rules, with_rule_value
 from wizard.ui.models.rules import COLUMNS, VALUE_COLUMN, RulesModel
 from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import tr

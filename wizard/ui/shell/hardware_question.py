@@ -63,7 +63,7 @@ class HardwareQuestionNotice(QFrame):
             session.memory.answer(keeps_hardware=keeps_hardware)
 
     def _compare(self) -> None:
-        from wizard.flow.scenarios.alternatives import compare_with_earlier
+        from wizard.choices.alternatives.designs import compare_with_earlier
         from wizard.ui.configurator.earlier_design import EarlierDesignDialog
 
         if (question := self._session.memory.question) is not None:

@@ -5,9 +5,9 @@ from __future__ import annotations
 from PySide6.QtCore import Qt
 from PySide6.QtGui import QResizeEvent
 
-from wizard.flow.project.manufacturer import chosen_manufacturer
-from wizard.flow.results.outcome import estimate_price, offered_solution
-from wizard.flow.self_assessment.result import running_estimate
+from wizard.flow.outcome import estimate_price, offered_solution
+from wizard.project.manufacturer import chosen_manufacturer
+from wizard.self_assessment.result import running_estimate
 from wizard.ui.runtime.exception_guard import guard_exceptions
 from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import escape_tooltip, localise

@@ -9,8 +9,8 @@ from PySide6.QtCore import QPointF, QRectF, QSize, Qt, Signal
 from PySide6.QtGui import QColor, QFont, QFontMetrics, QKeyEvent, QPainter, QPaintEvent, QPen
 from PySide6.QtWidgets import QAbstractButton, QSizePolicy, QVBoxLayout, QWidget
 
-from wizard.flow.guided.steps import BUDGET_VERDICT, StepId, StepProblem, WizardStep, shown_steps
-from wizard.flow.results.outcome import estimate_price
+from wizard.flow.outcome import estimate_price
+from wizard.flow.steps import BUDGET_VERDICT, StepId, StepProblem, WizardStep, shown_steps
 from wizard.model.labels.names import join_texts
 from wizard.model.values.text import Text
 from wizard.ui import theme
@@ -271,8 +271,8 @@ def _follow_from_sizing(step: WizardStep, problems: Sequence[StepProblem]) -> bo
 
 
 def _plain_subtitle(session: Session, step: WizardStep) -> Text | None:
-    from wizard.documents.offer.plain_language import describe_sites
-    from wizard.flow.self_assessment.workload import summarise_workload
+    from wizard.documents.offer.phrases.plain_language import describe_sites
+    from wizard.self_assessment.workload import summarise_workload
 
     if step.id is StepId.WORKLOAD:
         workload = summarise_workload(session.project)

@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from PySide6.QtCore import QObject
 
-from wizard.flow.results.changes import announce_result
-from wizard.flow.server_decision import describe_chosen_servers
+from wizard.choices.results.changes import announce_result
 from wizard.model.labels.names import join_texts
 from wizard.model.results.assessment import Assessment
 from wizard.model.values.money import ZERO
 from wizard.model.values.text import Text
+from wizard.offer.server_decision import describe_chosen_servers
 from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import localise, tr
 from wizard.ui.text.screen_reader import announce, withdraw_announcement

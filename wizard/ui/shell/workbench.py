@@ -11,8 +11,8 @@ from PySide6.QtCore import QObject, Qt, QTimer
 from PySide6.QtGui import QDragEnterEvent
 from PySide6.QtWidgets import QWidget
 
-from wizard.flow.guided.steps import new_project
-from wizard.flow.inventory.file_drop import preview_drop
+from wizard.flow.steps import new_project
+from wizard.inventory.file_drop import preview_drop
 from wizard.ui.files.autosave import Autosave, OrphanedAutosave
 from wizard.ui.files.commands import FileCommands
 from wizard.ui.files.dialogs import Dialogs

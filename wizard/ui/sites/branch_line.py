@@ -9,8 +9,16 @@ from typing import Final, NamedTuple
 from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QBoxLayout, QFrame, QGridLayout, QHBoxLayout, QSizePolicy, QVBoxLayout, QWidget
 
-from wizard.flow.guided.steps import StepId
-from wizard.flow.project.branches import (
+from wizard.choices.availability.failure_levels import LEVEL_TITLES
+from wizard.choices.sites.branch_restart import BranchPrice, describe_changes_elsewhere
+from wizard.choices.sites.branches import describe_branch_hardware, describe_branch_loss, describe_branch_price
+from wizard.flow.steps import StepId
+from wizard.model.inputs.answers import with_answer
+from wizard.model.inputs.project import Project
+from wizard.model.results.change_pricing import PricedChange
+from wizard.model.sales.offer import Offer
+from wizard.model.values.text import Text
+from wizard.project.branches import (
     BranchNames,
     branch_vms,
     count_branches,
@@ -19,16 +27,8 @@ from wizard.flow.project.branches import (
     site_rows,
     with_branch_vms,
 )
-from wizard.flow.project.default_names import naming_language
-from wizard.flow.project.site_layout import branch_sites, site_guest_count, site_names
-from wizard.flow.results.branches import describe_branch_hardware, describe_branch_loss, describe_branch_price
-from wizard.flow.scenarios.branch_restart import BranchPrice, describe_changes_elsewhere
-from wizard.flow.scenarios.failure_levels import LEVEL_TITLES
-from wizard.model.inputs.answers import with_answer
-from wizard.model.inputs.project import Project
-from wizard.model.results.change_pricing import PricedChange
-from wizard.model.sales.offer import Offer
-from wizard.model.values.text import Text
+from wizard.project.default_names import naming_language
+from wizard.project.site_layout import branch_sites, site_guest_count, site_names
 from wizard.ui.models.columns import EditableColumn
 from wizard.ui.sites.branch_restart import RestartTick
 from wizard.ui.state.session import Session

@@ -8,9 +8,9 @@ from PySide6.QtCore import Signal
 from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QVBoxLayout, QWidget
 
-from wizard.flow.project.branches import branch_lines
-from wizard.flow.scenarios.branch_restart import BranchPrices
+from wizard.choices.sites.branch_restart import BranchPrices
 from wizard.model.sales.offer import Offer
+from wizard.project.branches import branch_lines
 from wizard.ui.runtime.exception_guard import guard_exceptions
 from wizard.ui.sites.branch_line import BRANCH_PATH, BranchLine, LineShape
 from wizard.ui.state.session import Session

@@ -8,12 +8,12 @@ from typing import Final
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QCheckBox, QHBoxLayout, QVBoxLayout, QWidget
 
-from wizard.flow.project.branches import BranchNames, count_branches, restart_answer
-from wizard.flow.project.site_layout import site_guest_count
-from wizard.flow.results.branches import describe_branch_outage
-from wizard.flow.scenarios.branch_restart import RESTART_TITLE, price_restart
+from wizard.choices.sites.branch_restart import RESTART_TITLE, price_restart
+from wizard.choices.sites.branches import describe_branch_outage
 from wizard.model.results.change_pricing import PricedChange
 from wizard.model.values.text import Text
+from wizard.project.branches import BranchNames, count_branches, restart_answer
+from wizard.project.site_layout import site_guest_count
 from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import localise, tr
 from wizard.ui.text.screen_reader import set_accessible_description

@@ -9,8 +9,8 @@ from PySide6.QtCore import Qt
 from PySide6.QtGui import QMouseEvent
 from PySide6.QtWidgets import QFrame, QGridLayout, QLabel, QRadioButton, QSizePolicy, QWidget
 
-from wizard.flow.scenarios.site_choices import LAYOUT_TITLES, ROWS_BY_LAYOUT, RowKey, RowPrice
-from wizard.flow.scenarios.site_rows import ROW_TITLES, describe_other_changes, site_row, title_without_design
+from wizard.choices.sites.site_choices import LAYOUT_TITLES, ROWS_BY_LAYOUT, RowKey, RowPrice
+from wizard.choices.sites.site_rows import ROW_TITLES, describe_other_changes, site_row, title_without_design
 from wizard.model.values.text import Text
 from wizard.ui.runtime.exception_guard import guard_exceptions
 from wizard.ui.text.i18n import localise

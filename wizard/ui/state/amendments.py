@@ -16,7 +16,7 @@ if TYPE_CHECKING:
 def store_offer_number(session: OpenProject, number: str) -> None:
     """Store the number under which the offer was exported."""
     if not session.project.offer.number:
-        from wizard.flow.offer.offer_number import with_offer_number
+        from wizard.offer.offer_number import with_offer_number
 
         session.amend(lambda project: with_offer_number(project, number))
 
@@ -30,7 +30,7 @@ def store_workload_date(session: OpenProject) -> None:
 
 def store_answer_hardware(session: OpenProject, hardware: str, requirements: Sequence[Requirement] = ()) -> None:
     """Record the hardware of the manual tender answers that have none. A sent revision stays as it is."""
-    from wizard.tender.confirmation import record_hardware
+    from wizard.tender.answering.confirmation import record_hardware
 
     def record(project: Project) -> Project:
         return project if is_unchanged_since_sent(project) else record_hardware(project, hardware, requirements)

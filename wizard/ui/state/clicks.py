@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 
 from PySide6.QtCore import QObject
 
-from wizard.flow.configurator.keeping import pricer_of
+from wizard.choices.configurator.keeping import pricer_of
 from wizard.model.inputs.project import Project
 from wizard.model.results.change_pricing import ChangePricer, PricedChange
 from wizard.ui.runtime.worker import Worker, WorkResult

@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-from wizard.flow.offer.currency import describe_conversion, entered_currency, with_entered_currency
-from wizard.flow.project.history import UndoHistory
 from wizard.model.inputs.project import Project
 from wizard.model.values.faults import InputFault
 from wizard.model.values.text import Text
+from wizard.offer.currency import describe_conversion, entered_currency, with_entered_currency
+from wizard.project.history import UndoHistory
 from wizard.ui.state.services import Services
 from wizard.ui.text.parsers import set_amount_currency
 

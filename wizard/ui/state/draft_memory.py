@@ -7,9 +7,9 @@ from typing import TYPE_CHECKING
 
 from wizard.flow.drafts.continuation import KEEP_EARLIER, USE_NEW, ContinuedDraft, HardwareQuestion
 from wizard.flow.drafts.record import has_recorded_hardware, keeps_record, with_recorded_concessions
-from wizard.flow.project.stored_hardware import with_hardware_of
 from wizard.model.inputs.project import Project
 from wizard.model.inputs.shown_design import ProjectFile, ShownDesign
+from wizard.project.stored_hardware import with_hardware_of
 from wizard.ui.text.i18n import tr
 
 if TYPE_CHECKING:

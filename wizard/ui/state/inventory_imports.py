@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 if TYPE_CHECKING:
-    from wizard.flow.inventory.machine_lists import MachineList
+    from wizard.inventory.machine_lists import MachineList
     from wizard.model.inputs.project import Project
     from wizard.model.inputs.stored_inventory import ImportNote, StoredInventory
 

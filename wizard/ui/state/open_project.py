@@ -8,10 +8,10 @@ from typing import TYPE_CHECKING
 
 from PySide6.QtCore import QObject, Signal
 
-from wizard.flow.guided.steps import new_project
-from wizard.flow.project.history import UndoHistory
+from wizard.flow.steps import new_project
 from wizard.model.inputs.project import Project
 from wizard.model.values.text import Text
+from wizard.project.history import UndoHistory
 from wizard.ui.state.navigation import Navigation
 from wizard.ui.state.services import Services
 from wizard.ui.state.undo import Undoable

@@ -4,9 +4,7 @@ from __future__ import annotations
 
 from typing import Final
 
-from wizard.flow.guided.field_paths import describe_field_error
-from wizard.flow.guided.questions import open_question_problems
-from wizard.flow.guided.steps import (
+from wizard.flow.steps import (
     WIZARD_STEPS,
     StepProblem,
     WizardStep,
@@ -14,11 +12,13 @@ from wizard.flow.guided.steps import (
     shown_steps,
     step_for_field,
 )
-from wizard.flow.questionnaire.open_answers import customer_problems
 from wizard.model.values.text import Text
+from wizard.self_assessment.questionnaire.open_answers import customer_problems
+from wizard.self_assessment.questions import open_question_problems
 from wizard.ui.state.session import Session
 from wizard.ui.state.undo import InputDraft
 from wizard.ui.text import i18n
+from wizard.ui.text.field_paths import describe_field_error
 
 _COST_PATHS: Final = ("offer.position", "offer.margin", "offer.markup", "offer.usual_margin")
 """How the paths begin whose invalid input can be a cost or a margin."""

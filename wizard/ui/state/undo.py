@@ -5,8 +5,8 @@ from __future__ import annotations
 from dataclasses import dataclass, replace
 from typing import Generic, TypeVar
 
-from wizard.flow.project.history import UndoHistory
 from wizard.model.values.text import Text
+from wizard.project.history import UndoHistory
 
 _Value = TypeVar("_Value")
 _Key = TypeVar("_Key")

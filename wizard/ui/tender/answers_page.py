@@ -10,8 +10,8 @@ from PySide6.QtCore import QEvent, QObject, Qt
 from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import QCheckBox, QHBoxLayout, QVBoxLayout, QWidget
 
-from wizard.tender.citing import has_fixed_facts, ticked_facts
-from wizard.tender.suggestions import AnswerSuggester
+from wizard.tender.answering.citing import has_fixed_facts, ticked_facts
+from wizard.tender.answering.suggestions import AnswerSuggester
 from wizard.ui.state.session import Session
 from wizard.ui.tender.action_row import ActionRow, Prompt
 from wizard.ui.tender.design import DesignAdvisor

@@ -10,20 +10,20 @@ from typing import Final
 from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QBoxLayout, QCheckBox, QGridLayout, QHBoxLayout, QVBoxLayout, QWidget
 
-from wizard.documents.formatting import truncate_line
-from wizard.flow.guided.steps import StepId
-from wizard.flow.offer.bid_terms import BID_TERMS, check_binding_date
-from wizard.flow.offer.open_points import open_points
+from wizard.documents.wording.formatting import truncate_line
+from wizard.flow.steps import StepId
 from wizard.model.inputs.tender import Answer, Requirement
 from wizard.model.labels.names import name_requirements
 from wizard.model.sales.offer import Offer
 from wizard.model.values.text import Text
-from wizard.tender.answers import NO_BACKUP_SERVER
-from wizard.tender.citing import short_facts
-from wizard.tender.products import ProductName, propose_products
-from wizard.tender.row_states import row_state
+from wizard.offer.checks.bid_terms import BID_TERMS, check_binding_date
+from wizard.offer.checks.open_points import open_points
+from wizard.tender.answering.answers import NO_BACKUP_SERVER
+from wizard.tender.answering.citing import short_facts
+from wizard.tender.answering.row_states import row_state
+from wizard.tender.bid.products import ProductName, propose_products
+from wizard.tender.bid.tasks import BidTask, TaskPlace
 from wizard.tender.schedule.checks import schedule_blockers
-from wizard.tender.tasks import BidTask, TaskPlace
 from wizard.ui.offer.documents.confirmation import PriceConfirmation
 from wizard.ui.state.session import Session
 from wizard.ui.tender.action_row import Action

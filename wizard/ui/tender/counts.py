@@ -13,7 +13,7 @@ from PySide6.QtWidgets import QHBoxLayout, QWidget
 
 from wizard.model.inputs.tender import Answer
 from wizard.model.values.text import Text
-from wizard.tender.row_states import STATE_LABELS, RowState, row_state
+from wizard.tender.answering.row_states import STATE_LABELS, RowState, row_state
 from wizard.tender.schedule.pricing import PricedPosition
 from wizard.ui.runtime.exception_guard import guard_exceptions
 from wizard.ui.tender.table import state_colour

@@ -5,10 +5,10 @@ from __future__ import annotations
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QGridLayout, QWidget
 
-from wizard.documents.formatting import truncate_line
-from wizard.flow.offer.server_prices import has_example_prices
-from wizard.flow.results.outcome import offered_headline
+from wizard.documents.wording.formatting import truncate_line
+from wizard.flow.outcome import offered_headline
 from wizard.model.values.text import Text
+from wizard.offer.editing.server_prices import has_example_prices
 from wizard.ui.tender.shown_bid import ShownBid
 from wizard.ui.text import i18n
 from wizard.ui.text.i18n import localise, tr

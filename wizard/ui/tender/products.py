@@ -9,7 +9,7 @@ from PySide6.QtWidgets import QGridLayout, QLineEdit, QWidget
 
 from wizard.model.values.faults import InputFault
 from wizard.model.values.text import Text
-from wizard.tender.products import ProductName, with_products
+from wizard.tender.bid.products import ProductName, with_products
 from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import tr
 from wizard.ui.text.parsers import describe_input_error

@@ -8,10 +8,10 @@ from typing import get_args
 
 from wizard.model.inputs.tender import MarkClass, RequirementField, SectionMachine
 from wizard.model.values.text import Text
-from wizard.tender.answers import describe_proposed_column
-from wizard.tender.marks import choose_mark_class, mark_questions
-from wizard.tender.row_states import CLASS_NAMES
-from wizard.tender.sections import MACHINE_LABELS, UnclearSection, choose_machine, describe_section
+from wizard.tender.answering.answers import describe_proposed_column
+from wizard.tender.answering.row_states import CLASS_NAMES
+from wizard.tender.answering.sections import MACHINE_LABELS, UnclearSection, choose_machine, describe_section
+from wizard.tender.reading.marks import choose_mark_class, mark_questions
 from wizard.tender.service import OpenedRequirementList
 from wizard.ui.state.session import Session
 from wizard.ui.tender.action_row import Action, Prompt

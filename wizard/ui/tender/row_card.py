@@ -10,15 +10,19 @@ from typing import Final
 from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QGridLayout, QHBoxLayout, QLabel, QLineEdit, QMenu, QVBoxLayout, QWidget
 
-from wizard.documents.formatting import truncate_line
+from wizard.documents.wording.formatting import truncate_line
 from wizard.model.inputs.project import Project
 from wizard.model.inputs.tender import MAX_CITED_FACTS, Answer, AnswerStatus, Proof, StatedScope
 from wizard.model.labels.names import join_texts
 from wizard.model.values.faults import InputFault
 from wizard.model.values.text import Text
-from wizard.tender.advice_text import describe_question
-from wizard.tender.answers import ANSWER_STATUS_LABELS, change_bidder_answer, confirm_answers, set_bidder_answer
-from wizard.tender.citing import (
+from wizard.tender.answering.answers import (
+    ANSWER_STATUS_LABELS,
+    change_bidder_answer,
+    confirm_answers,
+    set_bidder_answer,
+)
+from wizard.tender.answering.citing import (
     has_fixed_facts,
     hinted_facts,
     short_facts,
@@ -28,11 +32,12 @@ from wizard.tender.citing import (
     with_status,
     with_words,
 )
-from wizard.tender.figure_links import describe_link
-from wizard.tender.items import describe_item_question
+from wizard.tender.answering.figure_links import describe_link
+from wizard.tender.answering.items import describe_item_question
+from wizard.tender.answering.row_states import row_state
+from wizard.tender.answering.suggestions import Suggestion
+from wizard.tender.fitting.advice_text import describe_question
 from wizard.tender.parsing.items import requested_items
-from wizard.tender.row_states import row_state
-from wizard.tender.suggestions import Suggestion
 from wizard.ui.state.session import Session
 from wizard.ui.tender.action_row import Action, ActionRow, Prompt
 from wizard.ui.tender.design import DesignAdvisor

@@ -11,7 +11,7 @@ from PySide6.QtCore import Qt, Signal
 from PySide6.QtGui import QGuiApplication
 from PySide6.QtWidgets import QGridLayout, QLabel, QVBoxLayout
 
-from wizard.documents.formatting import truncate_line
+from wizard.documents.wording.formatting import truncate_line
 from wizard.model.values.text import Text
 from wizard.tender.schedule.checks import describe_entered_prices, file_notes, refusal_tasks, total_lines
 from wizard.tender.schedule.form import ScheduleForm

@@ -7,12 +7,12 @@ from functools import partial
 
 from PySide6.QtWidgets import QMenu, QWidget
 
-from wizard.documents.formatting import truncate_line
-from wizard.flow.offer.bid_blocks import BidBlock
+from wizard.documents.wording.formatting import truncate_line
 from wizard.model.inputs.project import Project
 from wizard.model.values.faults import InputFault
 from wizard.model.values.text import Text
 from wizard.model.values.units import MONTHS_PER_YEAR
+from wizard.offer.items.bid_blocks import BidBlock
 from wizard.tender.schedule import choices
 from wizard.tender.schedule.checks import describe_unit_of
 from wizard.tender.schedule.pricing import PricedPosition, PricedSchedule

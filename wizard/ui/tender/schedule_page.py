@@ -7,10 +7,10 @@ from functools import partial
 from PySide6.QtCore import QPoint, Qt, Signal
 from PySide6.QtWidgets import QHBoxLayout, QMenu, QVBoxLayout, QWidget
 
-from wizard.flow.guided.steps import StepId
-from wizard.flow.offer.bid_blocks import OWN_ITEM, BidBlock
+from wizard.flow.steps import StepId
 from wizard.model.values.faults import InputFault
 from wizard.model.values.text import Text
+from wizard.offer.items.bid_blocks import OWN_ITEM, BidBlock
 from wizard.tender.schedule import choices
 from wizard.tender.schedule.checks import (
     describe_dropped_option,

@@ -5,12 +5,12 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, NamedTuple
 
 from wizard.model.inputs.tender import Answer, Proof
-from wizard.tender.confirmation import design_digest
+from wizard.tender.answering.confirmation import design_digest
 from wizard.tender.schedule.pricing import PricedSchedule
 from wizard.tender.service import BidDraft, OpenedRequirementList
 
 if TYPE_CHECKING:
-    from wizard.tender.bid_files import BidBundle
+    from wizard.tender.bid.bid_files import BidBundle
 
 
 class ShownBid(NamedTuple):

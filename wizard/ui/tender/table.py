@@ -11,7 +11,7 @@ from PySide6.QtWidgets import QAbstractItemView
 
 from wizard.model.inputs.tender import Answer
 from wizard.model.values.text import Text
-from wizard.tender.row_states import CLASS_NAMES, STATE_LABELS, RowState, describe_offered, row_state
+from wizard.tender.answering.row_states import CLASS_NAMES, STATE_LABELS, RowState, describe_offered, row_state
 from wizard.tender.service import OpenedRequirementList
 from wizard.ui import theme
 from wizard.ui.models.records import RecordColumn, RecordsModel

@@ -15,7 +15,6 @@ from typing import Any, Protocol, TypeVar
 
 from pydantic import ValidationError
 
-from wizard.flow.guided.field_paths import describe_field_error
 from wizard.model.values.days import parse_dates
 from wizard.model.values.exchange import CURRENCY_SIGNS, DEFAULTS_CURRENCY, MAGNITUDES, is_currency_mark
 from wizard.model.values.faults import FieldFault, InputFault
@@ -24,6 +23,7 @@ from wizard.model.values.text import MINUS, Language, Text
 from wizard.model.values.units import GB, GIB, KB, KIB, MB, MIB, TB, TIB, parse_size_input
 from wizard.model.values.validation import describe_rejection
 from wizard.ui.text import i18n
+from wizard.ui.text.field_paths import describe_field_error
 from wizard.ui.text.i18n import tr
 
 _BINARY_UNITS = ((TIB, "TiB"), (GIB, "GiB"), (MIB, "MiB"), (KIB, "KiB"))

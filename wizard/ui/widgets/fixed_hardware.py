@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from PySide6.QtWidgets import QFrame, QHBoxLayout
 
-from wizard.flow.project.stored_hardware import release_parts
 from wizard.model.labels.names import PART_LABELS, join_texts
 from wizard.model.values.text import Text
+from wizard.project.stored_hardware import release_parts
 from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import tr
 from wizard.ui.widgets.base import create_button, create_label

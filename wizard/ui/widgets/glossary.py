@@ -7,9 +7,9 @@ from collections.abc import Mapping
 from PySide6.QtCore import QPoint, Qt
 from PySide6.QtWidgets import QFrame, QToolButton, QVBoxLayout, QWidget
 
-from wizard.flow.guided.glossary import GlossaryTerm, terms_in_texts
 from wizard.model.values.text import Text
 from wizard.ui.text import i18n
+from wizard.ui.text.glossary import GlossaryTerm, terms_in_texts
 from wizard.ui.text.i18n import localise, tr
 from wizard.ui.text.screen_reader import announce
 from wizard.ui.widgets.base import create_label

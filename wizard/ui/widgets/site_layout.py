@@ -7,12 +7,18 @@ from typing import Any, Final
 from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QCheckBox, QHBoxLayout, QWidget
 
+from wizard.choices.sites.site_choices import (
+    LAYOUT_TITLES,
+)
 from wizard.documents.drawings.site_layouts import site_layout_scene
-from wizard.flow.guided import wording
-from wizard.flow.project.answers import remove_sites, rename_site, with_answer
-from wizard.flow.project.branch_standby import branch_rows, covers_branches, with_branches_covered
-from wizard.flow.project.default_names import naming_language
-from wizard.flow.project.site_layout import (
+from wizard.model.inputs.project import Project, Site
+from wizard.model.labels.field_table import FIELDS
+from wizard.model.values.faults import InputFault
+from wizard.model.values.text import Text
+from wizard.project.answers import remove_sites, rename_site, with_answer
+from wizard.project.branch_standby import branch_rows, covers_branches, with_branches_covered
+from wizard.project.default_names import naming_language
+from wizard.project.site_layout import (
     MainLayout,
     SiteLayout,
     describe_removed_input,
@@ -27,13 +33,7 @@ from wizard.flow.project.site_layout import (
     with_site_layout,
     with_site_role,
 )
-from wizard.flow.scenarios.site_choices import (
-    LAYOUT_TITLES,
-)
-from wizard.model.inputs.project import Project, Site
-from wizard.model.labels.field_table import FIELDS
-from wizard.model.values.faults import InputFault
-from wizard.model.values.text import Text
+from wizard.self_assessment import wording
 from wizard.ui.models.columns import CellOption, EditableColumn
 from wizard.ui.state.session import Session
 from wizard.ui.text import screen_reader

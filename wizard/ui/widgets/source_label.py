@@ -7,8 +7,8 @@ from html import escape
 from PySide6.QtCore import Qt, QUrl
 from PySide6.QtGui import QDesktopServices
 
-from wizard.documents.formatting import Formatter
 from wizard.documents.offer.source_urls import source_url
+from wizard.documents.wording.formatting import Formatter
 from wizard.ui.text import i18n
 from wizard.ui.text.i18n import tr
 from wizard.ui.widgets.base import WrappedLabel, create_label

@@ -5,13 +5,13 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Final, NamedTuple
 
-from wizard.flow.costs.business_case.inputs import month_date
-from wizard.flow.offer.currency import entered_currency
 from wizard.model.inputs.answers import with_answer
 from wizard.model.inputs.offer_terms import CostItem
 from wizard.model.sales.offer import Offer
 from wizard.model.sales.running_costs import YearlyCosts
 from wizard.model.values.text import Text
+from wizard.offer.business_case.inputs import month_date
+from wizard.offer.currency import entered_currency
 from wizard.ui.models.columns import EditableColumn
 from wizard.ui.state.session import Session
 from wizard.ui.text import i18n

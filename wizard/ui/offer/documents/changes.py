@@ -9,13 +9,13 @@ from typing import Final, NamedTuple
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QGridLayout, QWidget
 
-from wizard.documents.formatting import Formatter, truncate_line
-from wizard.flow.export.revision_changes import with_changes_since_revision
-from wizard.flow.offer.revision_labels import is_renewable, with_next_revision
+from wizard.documents.wording.formatting import Formatter, truncate_line
 from wizard.model.inputs.revisions import revision_with_kept_hardware
 from wizard.model.sales.offer import Offer, OfferChange
 from wizard.model.values.money import ZERO
 from wizard.model.values.text import Text
+from wizard.offer.revision_labels import is_renewable, with_next_revision
+from wizard.sending.changes.revision_changes import with_changes_since_revision
 from wizard.ui.offer.documents.answers import AnswerButtons, QuickAnswer, project_answer
 from wizard.ui.offer.documents.revisions import RevisionHistory
 from wizard.ui.offer.documents.row import RowState, SubjectRow

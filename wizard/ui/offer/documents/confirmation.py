@@ -8,9 +8,9 @@ from typing import Final
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QHBoxLayout, QVBoxLayout, QWidget
 
-from wizard.flow.offer.confirmation import confirm_prices, price_question
 from wizard.model.sales.offer import Offer
 from wizard.model.values.text import Text
+from wizard.offer.editing.confirmation import confirm_prices, price_question
 from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import localise, tr
 from wizard.ui.widgets.base import create_button, create_label, set_button_text, show_text

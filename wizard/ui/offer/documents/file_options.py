@@ -8,7 +8,7 @@ from typing import Any, Final
 from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QCheckBox, QGridLayout, QVBoxLayout, QWidget
 
-from wizard.documents.line_layouts import bundled_layouts
+from wizard.documents.data_files.line_layouts import bundled_layouts
 from wizard.documents.offer.editions import (
     OPTIONAL_CHAPTERS,
     WORK_SCOPE_CHAPTERS,

@@ -11,7 +11,7 @@ from PySide6.QtCore import Qt, QTimer, Signal
 from PySide6.QtGui import QShowEvent
 from PySide6.QtWidgets import QApplication, QFrame, QHBoxLayout, QSizePolicy, QWidget
 
-from wizard.flow.offer.open_points import OpenPoint
+from wizard.offer.checks.open_points import OpenPoint
 from wizard.ui.runtime.exception_guard import guard_exceptions
 from wizard.ui.text.i18n import escape_tooltip, localise, tr
 from wizard.ui.widgets.base import create_button, create_label, not_none

@@ -7,8 +7,8 @@ from collections.abc import Callable
 from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QVBoxLayout, QWidget
 
-from wizard.flow.offer.usual_terms import details_to_remember
 from wizard.model.inputs.offer_terms import EMPTY_PARTICULARS, Particulars
+from wizard.offer.editing.usual_terms import details_to_remember
 from wizard.ui.runtime.worker import run_and_wait
 from wizard.ui.state.services import error_lines
 from wizard.ui.state.session import Session

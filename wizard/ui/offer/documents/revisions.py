@@ -9,13 +9,13 @@ from typing import Final
 from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QVBoxLayout, QWidget
 
-from wizard.documents.formatting import Formatter
-from wizard.flow.export.status import OFFER_STATE_LABELS, revision_state, with_revision_outcome
+from wizard.documents.wording.formatting import Formatter
 from wizard.model.inputs.offer_terms import OfferOutcome, SentPosition
 from wizard.model.inputs.project import Project, Revision
 from wizard.model.labels.names import OFFER_MODE_LABELS, POSITION_KIND_LABELS
 from wizard.model.results.location import location_label
 from wizard.model.values.text import Text
+from wizard.sending.status import OFFER_STATE_LABELS, revision_state, with_revision_outcome
 from wizard.ui.models.records import RecordColumn
 from wizard.ui.state.session import Session
 from wizard.ui.text import i18n

@@ -12,13 +12,13 @@ from PySide6.QtWidgets import QBoxLayout, QHBoxLayout, QVBoxLayout, QWidget
 from shiboken6 import isValid
 
 from wizard.flow.export_options import FileKind, describe_missing_offer
-from wizard.flow.offer.open_points import CHECK_PRICES, OpenPoint, cheaper_parts_point, in_row_order, open_points
-from wizard.flow.offer.revision_labels import is_renewable
-from wizard.flow.offer.sent_sizes import describe_sent_sizes
 from wizard.model.inputs.project import Project
 from wizard.model.labels.names import join_with_and
 from wizard.model.sales.offer import Offer
 from wizard.model.values.text import Text
+from wizard.offer.checks.open_points import CHECK_PRICES, OpenPoint, cheaper_parts_point, in_row_order, open_points
+from wizard.offer.checks.sent_sizes import describe_sent_sizes
+from wizard.offer.revision_labels import is_renewable
 from wizard.ui.offer.documents.file_options import FILE_KIND_LABELS, MAIN_KINDS
 from wizard.ui.offer.documents.files import FilesCard
 from wizard.ui.offer.documents.footer import DocumentsFooter
@@ -39,7 +39,7 @@ from wizard.ui.widgets.scroll import ScrollColumn, lay_out_now
 from wizard.ui.widgets.tab_order import set_visual_tab_order
 
 if TYPE_CHECKING:
-    from wizard.tender.bid_files import BidBundle
+    from wizard.tender.bid.bid_files import BidBundle
     from wizard.ui.files.exports import ExportController
 
 _LEFT_WIDTH: Final = 526

@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from PySide6.QtCore import Qt
 
-from wizard.flow.offer.defaults import offer_defaults
-from wizard.flow.offer.usual_terms import lacking_details
 from wizard.model.inputs.brand import COMMERCIAL_TERM_KINDS, USUAL_TERMS
 from wizard.model.inputs.offer_terms import OPTIONAL_TERMS
 from wizard.model.labels.field_table import FIELDS
 from wizard.model.sales.offer import Offer
+from wizard.offer.defaults import offer_defaults
+from wizard.offer.editing.usual_terms import lacking_details
 from wizard.ui.offer.documents.parties import UsualDetailsRow
 from wizard.ui.offer.documents.remember import RememberDetails
 from wizard.ui.offer.documents.row import RowState, SubjectRow

@@ -4,20 +4,20 @@ from __future__ import annotations
 
 from PySide6.QtCore import Qt
 
-from wizard.documents.formatting import Formatter
-from wizard.documents.offer.proposal import standard_introduction
-from wizard.flow.offer.seller_texts import (
+from wizard.documents.offer.summary.proposal import standard_introduction
+from wizard.documents.wording.formatting import Formatter
+from wizard.model.inputs.answers import with_answer
+from wizard.model.inputs.project import Project
+from wizard.model.inputs.seller_text import SellerText
+from wizard.model.labels.field_table import FIELDS
+from wizard.model.sales.offer import Offer
+from wizard.offer.seller_texts import (
     current_reason,
     describe_outdated_introduction,
     has_introduction,
     introduction_for,
     reason_for,
 )
-from wizard.model.inputs.answers import with_answer
-from wizard.model.inputs.project import Project
-from wizard.model.inputs.seller_text import SellerText
-from wizard.model.labels.field_table import FIELDS
-from wizard.model.sales.offer import Offer
 from wizard.ui.offer.documents.row import RowFields, RowState, SubjectRow
 from wizard.ui.offer.seller_text import SellerTextEditor
 from wizard.ui.state.session import Session

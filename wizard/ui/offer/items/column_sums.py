@@ -5,7 +5,7 @@ from __future__ import annotations
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QHBoxLayout, QWidget
 
-from wizard.flow.offer.totals import NetSums
+from wizard.offer.items.totals import NetSums
 from wizard.ui.offer.items.grid_model import COLUMN_NUMBERS, GRID_COLUMNS, SUM_COLUMNS
 from wizard.ui.offer.items.grid_view import OfferGrid
 from wizard.ui.text import i18n

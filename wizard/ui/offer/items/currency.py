@@ -9,13 +9,13 @@ from typing import Any, Final, NamedTuple
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QVBoxLayout, QWidget
 
-from wizard.flow.offer.currency import change_currency, count_amounts, with_currency
-from wizard.flow.offer.defaults import vat_countries
-from wizard.flow.offer.position_edits import parse_currency
 from wizard.model.inputs.offer_terms import OfferCurrency
 from wizard.model.inputs.project import Project
 from wizard.model.values.faults import InputFault
 from wizard.model.values.text import Text
+from wizard.offer.currency import change_currency, count_amounts, with_currency
+from wizard.offer.defaults import vat_countries
+from wizard.offer.items.position_edits import parse_currency
 from wizard.ui.state.session import Session
 from wizard.ui.state.undo import InputDraft
 from wizard.ui.text import i18n

@@ -9,9 +9,9 @@ from typing import Final
 from PySide6.QtCore import QModelIndex, QRect, QRectF, Qt
 from PySide6.QtGui import QFont, QPainter, QStaticText
 
-from wizard.flow.offer.grid import GridRow
-from wizard.flow.offer.grid_headings import HeadingRow
 from wizard.model.values.numerals import keep_figures_together
+from wizard.offer.editing.grid import GridRow
+from wizard.offer.editing.grid_headings import HeadingRow
 from wizard.ui import theme
 from wizard.ui.models.columns import EditableColumn
 from wizard.ui.models.grid import AnyModelIndex

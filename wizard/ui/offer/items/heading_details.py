@@ -8,11 +8,11 @@ from typing import Final, get_args
 
 from PySide6.QtWidgets import QVBoxLayout, QWidget
 
-from wizard.flow.offer.position_edits import change_group, group_terms
 from wizard.model.inputs.offer_terms import OfferGroup
 from wizard.model.inputs.project import Project
 from wizard.model.labels.names import BILL_GROUP_LABELS
 from wizard.model.values.text import Text
+from wizard.offer.items.position_edits import change_group, group_terms
 from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import tr
 from wizard.ui.text.parsers import DecimalCodec, FieldCodec, TextCodec

@@ -9,16 +9,20 @@ from PySide6.QtCore import Signal
 from PySide6.QtGui import QAction
 from PySide6.QtWidgets import QMenu, QWidget
 
-from wizard.flow.configurator.hardware_edits import (
+from wizard.choices.configurator.hardware_edits import (
     buy_part_again,
     is_hardware_line,
     is_spares_line,
     mark_line_owned,
     parts_marked_owned,
 )
-from wizard.flow.configurator.optional_items import without_optional_item
-from wizard.flow.offer.grid import GridRow
-from wizard.flow.offer.position_edits import (
+from wizard.choices.configurator.optional_items import without_optional_item
+from wizard.model.labels.names import POSITION_KIND_LABELS
+from wizard.model.parts.article import ACCESSORIES
+from wizard.model.sales.offer import OfferLine
+from wizard.model.values.text import Text
+from wizard.offer.editing.grid import GridRow
+from wizard.offer.items.position_edits import (
     STANDARD_SERVICES,
     add_accessory,
     add_position_after,
@@ -28,10 +32,6 @@ from wizard.flow.offer.position_edits import (
     remove_position,
     reset_position,
 )
-from wizard.model.labels.names import POSITION_KIND_LABELS
-from wizard.model.parts.article import ACCESSORIES
-from wizard.model.sales.offer import OfferLine
-from wizard.model.values.text import Text
 from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import localise, tr
 

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from PySide6.QtWidgets import QVBoxLayout, QWidget
 
-from wizard.documents.formatting import Formatter
-from wizard.documents.locations import (
+from wizard.documents.wording.formatting import Formatter
+from wizard.documents.wording.locations import (
     LAN_PORTS_TITLE,
     POWER_TITLE,
     SPACE_TITLE,

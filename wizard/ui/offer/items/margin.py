@@ -6,16 +6,16 @@ from decimal import Decimal
 
 from PySide6.QtWidgets import QHBoxLayout, QWidget
 
-from wizard.flow.offer.open_points import is_about_costs
-from wizard.flow.offer.send_checks import group_remarks_by_reason
-from wizard.flow.offer.usual_terms import USUAL_MARGIN_SETTING, read_usual_margin
-from wizard.flow.prices.supplier_quote import with_offer_margin
 from wizard.model.inputs.answers import with_answer
 from wizard.model.inputs.offer_terms import OfferTerms
 from wizard.model.inputs.project import Project
 from wizard.model.sales.offer import Costing, Offer
 from wizard.model.sales.selling_price import margin_of_markup
 from wizard.model.values.text import Text
+from wizard.offer.checks.open_points import is_about_costs
+from wizard.offer.checks.send_checks import group_remarks_by_reason
+from wizard.offer.editing.usual_terms import USUAL_MARGIN_SETTING, read_usual_margin
+from wizard.prices.quotes.supplier_quote import with_offer_margin
 from wizard.ui.offer.items.side_cards import PercentField, SideCard, SidePanel
 from wizard.ui.state.session import Session
 from wizard.ui.text import i18n

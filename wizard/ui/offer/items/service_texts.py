@@ -6,12 +6,12 @@ from functools import partial
 
 from PySide6.QtWidgets import QVBoxLayout, QWidget
 
-from wizard.flow.offer.position_edits import change_position, position_terms
-from wizard.flow.offer.service_scope import SoldService
 from wizard.model.inputs.offer_terms import SCOPE_PARTS, Particulars, ScopePart, StandardServiceText
 from wizard.model.inputs.project import Project
 from wizard.model.inputs.seller_text import SellerText
 from wizard.model.sales.work_scope import SCOPE_PART_LABELS
+from wizard.offer.items.position_edits import change_position, position_terms
+from wizard.offer.scope.service_scope import SoldService
 from wizard.persistence import languages
 from wizard.ui.offer.documents.remember import RememberDetails
 from wizard.ui.offer.seller_text import SellerTextEditor

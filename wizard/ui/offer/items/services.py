@@ -5,7 +5,12 @@ from __future__ import annotations
 from dataclasses import replace
 from decimal import Decimal
 
-from wizard.flow.offer.services import (
+from wizard.model.inputs.project import Project
+from wizard.model.sales.offer import Offer
+from wizard.model.values.money import ZERO
+from wizard.model.values.rulebook import Rulebook
+from wizard.model.values.text import Text
+from wizard.offer.scope.services import (
     DAY_RATE_CURRENCY_SETTING,
     DAY_RATE_SETTING,
     ProposedServices,
@@ -17,11 +22,6 @@ from wizard.flow.offer.services import (
     usual_day_rate,
     with_day_rate,
 )
-from wizard.model.inputs.project import Project
-from wizard.model.sales.offer import Offer
-from wizard.model.values.money import ZERO
-from wizard.model.values.rulebook import Rulebook
-from wizard.model.values.text import Text
 from wizard.persistence.rulebook import bundled_rulebook
 from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import tr

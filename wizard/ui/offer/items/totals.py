@@ -8,14 +8,14 @@ from decimal import Decimal
 
 from PySide6.QtCore import Qt
 
-from wizard.documents.formatting import Formatter
-from wizard.documents.offer.tax import tax_rate_label
-from wizard.flow.offer.grid_headings import sum_of_items
-from wizard.flow.offer.target_price import with_discount
-from wizard.flow.offer.validity import describe_expired_prices
+from wizard.documents.offer.commercial.tax import tax_rate_label
+from wizard.documents.wording.formatting import Formatter
 from wizard.model.labels.field_table import FIELDS
 from wizard.model.sales.offer import Offer
 from wizard.model.values.text import Text
+from wizard.offer.editing.grid_headings import sum_of_items
+from wizard.offer.editing.target_price import with_discount
+from wizard.offer.items.validity import describe_expired_prices
 from wizard.ui.offer.items.currency import CurrencyField
 from wizard.ui.offer.items.locations import LocationList
 from wizard.ui.offer.items.side_cards import PercentField, SideCard, SidePanel

@@ -5,9 +5,9 @@ from __future__ import annotations
 from fractions import Fraction
 from typing import Any
 
-from wizard.flow.project.defaults import RETENTION_PREFIX, add_assumed_retention, default_answers
 from wizard.model.inputs.answers import with_answers
 from wizard.model.inputs.project import Project
+from wizard.project.defaults import RETENTION_PREFIX, add_assumed_retention, default_answers
 from wizard.ui.text import i18n
 from wizard.ui.text.i18n import tr
 from wizard.ui.widgets.fields.form import LineField

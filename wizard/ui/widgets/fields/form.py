@@ -17,12 +17,12 @@ from PySide6.QtWidgets import (
     QWidget,
 )
 
-from wizard.flow.project.answers import get_answer, is_answered, with_answer
 from wizard.model.inputs.answers import differs_from_default
 from wizard.model.inputs.project import Project
 from wizard.model.labels.field_table import FIELDS
 from wizard.model.values.faults import InputFault
 from wizard.model.values.text import Text
+from wizard.project.answers import get_answer, is_answered, with_answer
 from wizard.ui.state.session import Session
 from wizard.ui.state.undo import InputDraft
 from wizard.ui.text import i18n

@@ -10,7 +10,7 @@ from PySide6.QtCore import QEvent, QModelIndex, QObject, QPoint, QRect, Qt, Sign
 from PySide6.QtGui import QHideEvent, QKeyEvent
 from PySide6.QtWidgets import QAbstractItemView, QFrame, QVBoxLayout, QWidget
 
-from wizard.documents.formatting import Formatter
+from wizard.documents.wording.formatting import Formatter
 from wizard.model.parts.catalogue import Cpu, Drive, Part, Platform
 from wizard.model.values.text import Text
 from wizard.ui import theme

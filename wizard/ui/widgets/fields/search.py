@@ -7,9 +7,9 @@ from collections.abc import Mapping, Sequence
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QCompleter, QWidget
 
-from wizard.flow.offer.defaults import usual_country, vat_countries
 from wizard.model.labels.field_table import FIELDS
 from wizard.model.values.text import Text
+from wizard.offer.defaults import usual_country, vat_countries
 from wizard.ui.state.session import Session
 from wizard.ui.text import i18n
 from wizard.ui.text.countries import country_names

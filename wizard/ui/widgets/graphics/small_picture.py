@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from wizard.documents.drawings.scene import Scene, TextMeasurer, scaled_scene
 from wizard.documents.drawings.system.picture import small_picture
-from wizard.documents.formatting import Formatter
+from wizard.documents.wording.formatting import Formatter
 from wizard.model.results.design import Design
 from wizard.ui.text.i18n import current_language, tr
 from wizard.ui.widgets.graphics.drawing import PIXELS_PER_POINT, SceneWidget

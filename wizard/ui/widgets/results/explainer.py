@@ -5,9 +5,9 @@ from __future__ import annotations
 from PySide6.QtCore import QObject
 from PySide6.QtWidgets import QWidget
 
-from wizard.documents.formatting import Formatter
-from wizard.flow.guided.steps import StepId
-from wizard.flow.results.explaining import explain_figure
+from wizard.choices.results.explaining import explain_figure
+from wizard.documents.wording.formatting import Formatter
+from wizard.flow.steps import StepId
 from wizard.ui.state.session import Session
 from wizard.ui.text import i18n
 from wizard.ui.widgets.results.dimmer import Dimmer

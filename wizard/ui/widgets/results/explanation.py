@@ -19,8 +19,8 @@ from PySide6.QtWidgets import (
 )
 from shiboken6 import isValid
 
-from wizard.documents.formatting import Formatter, LabelledInput
-from wizard.flow.results.explaining import ExplanationStep, FigureExplanation
+from wizard.choices.results.explaining import ExplanationStep, FigureExplanation
+from wizard.documents.wording.formatting import Formatter, LabelledInput
 from wizard.ui.runtime.scheduler import StepScheduler, WorkSteps
 from wizard.ui.text.i18n import localise, tr
 from wizard.ui.theme import apply_style_sheet

@@ -8,8 +8,8 @@ from typing import Final
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QHBoxLayout, QVBoxLayout
 
-from wizard.flow.results.verdict import UpgradeOption, unpriced_items_note, upgrade_options
-from wizard.flow.today.upgrade_prices import price_upgrade_options, with_upgrade_option
+from wizard.choices.current_setup.upgrade_prices import price_upgrade_options, with_upgrade_option
+from wizard.choices.current_setup.verdict import UpgradeOption, unpriced_items_note, upgrade_options
 from wizard.model.results.assessment import Assessment
 from wizard.model.results.change_pricing import ChangePricer, PricedChange
 from wizard.ui.state.pricer import BackgroundPricer

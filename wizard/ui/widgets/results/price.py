@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from decimal import Decimal
 
-from wizard.documents.formatting import Formatter
+from wizard.documents.wording.formatting import Formatter
 from wizard.model.results.assessment import Assessment
 from wizard.ui.text import i18n
 from wizard.ui.text.i18n import tr

@@ -5,13 +5,13 @@ from __future__ import annotations
 from collections.abc import Sequence
 from contextlib import suppress
 
-from wizard.flow.offer.replaced_parts import describe_replaced_parts
 from wizard.model.labels.names import join_texts
 from wizard.model.parts.catalogue import Part
 from wizard.model.results.design import Design
 from wizard.model.sales.lost_prices import has_entered_prices
 from wizard.model.sales.server_price_changes import describe_changed_price
 from wizard.model.values.text import Text
+from wizard.offer.editing.replaced_parts import describe_replaced_parts
 from wizard.ui.state.session import Session
 
 

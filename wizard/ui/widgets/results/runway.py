@@ -6,9 +6,9 @@ from PySide6.QtCore import Qt
 from PySide6.QtGui import QHideEvent
 from PySide6.QtWidgets import QGridLayout, QPushButton
 
-from wizard.documents.formatting import Formatter
-from wizard.flow.results.explaining import explain_runway
-from wizard.flow.results.verdict import describe_runway_end, failure_case_label
+from wizard.choices.current_setup.verdict import describe_runway_end, failure_case_label
+from wizard.choices.results.explaining import explain_runway
+from wizard.documents.wording.formatting import Formatter
 from wizard.model.results.assessment import Assessment
 from wizard.model.results.existing import ExistingAssessment
 from wizard.model.results.runway import RESOURCE_LABELS, ResourceRunway, first_limit, runway_label

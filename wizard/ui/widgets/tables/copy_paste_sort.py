@@ -11,10 +11,10 @@ from pydantic import BaseModel
 from PySide6.QtCore import QModelIndex, QObject, Qt, Signal
 from PySide6.QtWidgets import QApplication
 
-from wizard.flow.inventory.machine_lists import MachineList
-from wizard.flow.inventory.pasting import PastedRows, PastedTable
-from wizard.importers.columns.cells import normalise_heading
+from wizard.inventory.machine_lists import MachineList
+from wizard.inventory.pasting import PastedRows, PastedTable
 from wizard.model.values.text import Text
+from wizard.tables.columns.cells import normalise_heading
 from wizard.ui.models.clipboard import format_clipboard_table, parse_clipboard_table
 from wizard.ui.models.columns import EditableColumn
 from wizard.ui.models.rows import RowsModel

@@ -9,9 +9,9 @@ from typing import Any
 from pydantic import BaseModel, ValidationError
 
 from wizard.checkpoint import with_checkpoints
-from wizard.flow.project.answers import validated_copy
 from wizard.model.values.faults import InputFault
 from wizard.model.values.text import Text
+from wizard.project.answers import validated_copy
 from wizard.ui.models.columns import EditableColumn
 from wizard.ui.state.undo import InputDraft
 from wizard.ui.text import i18n

@@ -1,0 +1,1 @@
+"""The other designs that can take the offered one's place."""

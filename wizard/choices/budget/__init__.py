@@ -1,0 +1,1 @@
+"""The Budget step: its verdict, and the ways to meet a budget."""

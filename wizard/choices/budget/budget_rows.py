@@ -1,0 +1,45 @@
+"""The columns and rows of the Budget step's table."""
+
+from __future__ import annotations
+
+from typing import Final
+
+from wizard.choices.budget.budget_answer import BudgetAnswer, BudgetCard
+from wizard.choices.results.decision_rows import Cell, DecisionRow, Line, decision_rows
+from wizard.model.results.assessment import Assessment
+from wizard.model.values.text import Text
+
+_MAX_COLUMNS: Final = 5
+"""More do not fit a laptop's screen."""
+
+
+def budget_columns(answer: BudgetAnswer) -> list[BudgetCard | None]:
+    """Return the options that get a column. If there are too many, Alternatives still has the recommended design."""
+    if len(answer.places) <= _MAX_COLUMNS:
+        return list(answer.places)
+    return [card for card in answer.places if card is None or card.change.key != "recommended"]
+
+
+def is_offered(card: BudgetCard, assessment: Assessment) -> bool:
+    """Return whether an option is the offered design. Over the budget, it has a button that raises the budget."""
+    design = card.change.design
+    if design is None or assessment.chosen is None or card.change.total_net != assessment.offer_total_net:
+        return card.action is None
+    return card.action is None or design.configuration == assessment.chosen.configuration
+
+
+def budget_rows(answer: BudgetAnswer, assessment: Assessment) -> list[DecisionRow]:
+    """Return the requirements that each option changes, and then the rows of every comparison."""
+    cards = budget_columns(answer)
+    reference = assessment.chosen if answer.totals is None else answer.totals.recommended
+    assert reference is not None
+    rows = decision_rows([None if card is None else card.change.design for card in cards], reference, assessment)
+    conditions = tuple(None if card is None else _list_conditions(card) for card in cards)
+    if any(conditions):
+        rows.insert(0, DecisionRow(Text("Changed requirements"), conditions))
+    return rows
+
+
+def _list_conditions(card: BudgetCard) -> Cell:
+    conditions = [Line(text, is_worse=True) for text in card.conditions]
+    return (*conditions, *map(Line, card.hints))

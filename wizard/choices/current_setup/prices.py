@@ -1,0 +1,64 @@
+"""The prices of the ways, sizing bases and switch speeds. Each needs an assessment, so they arrive one by one."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass, field, replace
+from datetime import date
+from functools import partial
+
+from wizard.choices.current_setup.choices import unpriced_bases, with_basis
+from wizard.choices.current_setup.hardware_ways import PlannedCluster
+from wizard.choices.current_setup.switches import SwitchPrices, price_speeds
+from wizard.choices.current_setup.way_prices import WayPrice, price_way
+from wizard.engine.explore.design_summary import summarise_design
+from wizard.model.inputs.project import Project
+from wizard.model.inputs.stored_inventory import HardwareWay
+from wizard.model.results.change_pricing import Change, ChangePricer, PricedChange, SizeFunction
+from wizard.model.results.exploration import BASIS_LABELS, BasisOption, SizingBasis
+from wizard.model.values.calculation import without_provenance
+from wizard.model.values.text import Language, Text
+
+
+@dataclass(frozen=True, slots=True)
+class TodayPrices:
+    """The prices that are known so far."""
+
+    ways: Mapping[HardwareWay, WayPrice] = field(default_factory=dict)
+    bases: Mapping[SizingBasis, BasisOption] = field(default_factory=dict)
+    side_changes: Mapping[SizingBasis, Text | None] = field(default_factory=dict)
+    """What else each basis does to the design."""
+    switches: SwitchPrices = field(default_factory=dict)
+
+
+def today_prices(
+    project: Project, size: SizeFunction, on: date, language: Language, cluster: PlannedCluster | None = None
+) -> Iterator[TodayPrices]:
+    """Yield ever more prices, first those of the ways of ``cluster``. ``language`` is that of the groups' names."""
+    if not project.workload.groups:
+        return
+    prices = TodayPrices()
+    if cluster is not None:
+        for way in sorted(cluster.ways, key=lambda way: way != cluster.way):
+            price = price_way(project, cluster, way, size, on)
+            yield (prices := replace(prices, ways={**prices.ways, way: price}))
+    pricer = ChangePricer(project, size(project, on, design_only=True), size, on)
+    for option, change in price_bases(pricer, language):
+        prices = replace(prices, bases={**prices.bases, option.basis: option})
+        if option.figures is not None:
+            prices = replace(prices, side_changes={**prices.side_changes, option.basis: change.describe_side_changes()})
+        yield prices
+    for switches in price_speeds(pricer):
+        yield replace(prices, switches=switches)
+
+
+def price_bases(pricer: ChangePricer, language: Language) -> Iterator[tuple[BasisOption, PricedChange]]:
+    """Yield the demand as allocated and as used, each with its design; nothing if there is no measurement."""
+    for option in unpriced_bases(pricer.project, language):
+        choose = partial(with_basis, language=language, basis=option.basis)
+        change = pricer.price(Change(option.basis, BASIS_LABELS[option.basis], choose))
+        licences = None
+        if change.design is not None and not pricer.project.licences.in_offer:
+            licences = without_provenance(change.design.licences_to_buy_net)
+        figures = summarise_design(change.design, change.total_net)
+        yield replace(option, figures=figures, licence_cost_net=licences or None), change

@@ -1,0 +1,142 @@
+"""What an edit in the window does to a project, besides changing the answer itself."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, replace
+from datetime import date
+
+from wizard.choices.configurator.keeping import after_commercial_edit
+from wizard.engine.requirements.held_concessions import concessions_apply, has_similar_workload
+from wizard.model.inputs.concession_scope import workload_totals
+from wizard.model.inputs.project import Project
+from wizard.model.results.assessment import Assessment
+from wizard.model.results.change_pricing import SizeFunction
+from wizard.model.sales.server_shares import has_shares
+from wizard.model.values.faults import InputFault
+from wizard.project.answers import with_hardware_at_named_site
+from wizard.project.branch_standby import with_branch_defaults
+from wizard.project.concessions import changes_scope, holds_concessions, lacks_concessions, with_shown_concessions
+from wizard.project.default_names import with_translated_default_names
+from wizard.project.planning_rules import project_rules
+
+
+@dataclass(frozen=True, slots=True)
+class ShownProject:
+    """A project with its assessment, which is None until it has been sized."""
+
+    project: Project
+    assessment: Assessment | None
+
+    def with_concessions(self) -> Project:
+        """Return the project with the trade-offs of its budget, as far as they are known."""
+        if self.assessment is None:
+            return self.project
+        return with_shown_concessions(self.project, self.assessment)
+
+
+def complete_edit(before: Project, edited: Project, shown: ShownProject, start: ShownProject | None) -> Project:
+    """Return an edited project as the window stores it.
+
+    Parameters
+    ----------
+    before
+        The project that was edited.
+    edited
+        The same with the changed answer.
+    shown
+        The result on screen, which can be some edits behind. A commercial edit keeps its hardware.
+    start
+        The project before the edit's first keystroke, whose trade-offs stay. With None, as in the self-assessment,
+        only a priced choice stores them, and another workload or other sites let the budget choose again.
+    """
+    if edited.sites and not before.sites:
+        edited = with_hardware_at_named_site(edited)
+    edited = with_translated_default_names(before, with_branch_defaults(before, edited))
+    if edited.inventory is not None and edited.inventory.open_marks:
+        from wizard.inventory.marks import with_changed_cells_settled
+
+        edited = with_changed_cells_settled(edited)
+    if start is not None:
+        edited = _keeping_concessions(before, edited, start)
+    elif edited.budget.concessions is not None and (changes_scope(before, edited) or not holds_concessions(edited)):
+        edited = edited.with_concessions(None)
+    is_commercial = edited.offer != before.offer or has_shares(edited)
+    if is_commercial and shown.assessment is not None:
+        edited = after_commercial_edit(edited, shown.project, shown.assessment)
+    return edited
+
+
+def _keeping_concessions(before: Project, edited: Project, start: ShownProject) -> Project:
+    if edited.budget.net is None:
+        return edited.with_concessions(None)
+    stored = edited.budget.concessions
+    if not (edited.budget.has_amount_of(before.budget) and edited.budget.has_amount_of(start.project.budget)):
+        # A new budget chooses again. A change of the offer's currency has converted the trade-offs with it.
+        return edited if holds_concessions(edited) else edited.with_concessions(None)
+    if edited == before:
+        return edited
+    basis = start.with_concessions()
+    is_fitted_again = stored not in (None, before.budget.concessions, basis.budget.concessions)
+    if is_fitted_again:
+        return edited
+    if edited.with_concessions(start.project.budget.concessions) == start.project:
+        return start.project  # No answer has changed, so a saved file must not look changed either.
+    # Trade-offs that apply are taken as shown: a change of the sites may have ended them.
+    earlier = (basis if holds_concessions(start.project) else start.project).budget.concessions
+    if earlier is not None and concessions_apply(earlier, edited, project_rules(edited)):
+        # A workload that returns gets its design back, even if it is also close to the one on screen.
+        return edited.with_concessions(earlier)
+    shown = basis.budget.concessions
+    if shown is None:
+        return edited
+    # Trade-offs that have lapsed stay until others apply, because the workload may return to its size.
+    if stored is None or concessions_apply(shown, edited, project_rules(edited)):
+        return edited.with_concessions(shown)
+    return edited
+
+
+@dataclass(frozen=True, slots=True)
+class EarlyEdits:
+    """Edits that were made before the trade-offs of ``start`` were known. They get them with their own sizing."""
+
+    start: Project | None = None
+    projects: tuple[Project, ...] = ()
+
+    def __contains__(self, project: Project) -> bool:
+        return any(project is early for early in self.projects)
+
+    def after_edit(self, start: ShownProject, edited: Project) -> EarlyEdits:
+        """Return the record with a completed edit, if that has to wait for its trade-offs."""
+        if start.assessment is not None or edited is start.project or not lacks_concessions(edited):
+            return self
+        if self.start is not None and start.project in self and _inherits_concessions(edited, self.start):
+            return replace(self, projects=(*self.projects, edited))
+        if lacks_concessions(start.project) and _inherits_concessions(edited, start.project):
+            return EarlyEdits(start.project, (edited,))
+        return self
+
+    def completed(self, project: Project, size: SizeFunction, on: date) -> Project:
+        """Return a project with the trade-offs that it waits for, if any. This sizes ``start``."""
+        if self.start is None or project not in self:
+            return project
+        return project.with_concessions(with_own_concessions(self.start, size, on).budget.concessions)
+
+    def with_sized_concessions(self, project: Project, size: SizeFunction, on: date) -> Project:
+        """Return a project with the trade-offs that it waits for, or else with those of its own sizing."""
+        return with_own_concessions(self.completed(project, size, on), size, on)
+
+
+def with_own_concessions(project: Project, size: SizeFunction, on: date) -> Project:
+    """Return the project with the trade-offs of its budget. This sizes it, unless it has them or needs none."""
+    if not lacks_concessions(project):
+        return project
+    try:
+        return with_shown_concessions(project, size(project, on, offered_only=True))
+    except InputFault:  # A later edit may be the one that corrects this.
+        return project
+
+
+def _inherits_concessions(edited: Project, start: Project) -> bool:
+    if not edited.budget.has_amount_of(start.budget):
+        return False
+    return has_similar_workload(edited, workload_totals(start), project_rules(edited))

@@ -1,0 +1,1 @@
+"""Fixes for warnings, upgrades and the next expansion, each with its price."""

@@ -1,0 +1,150 @@
+"""Price what a new search would make of hardware that is kept or sent, or whose offer exceeds the budget."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import replace
+from functools import partial
+from typing import Final
+
+from wizard.choices.configurator.keeping import searched_again
+from wizard.choices.configurator.part_summary import describe_hardware_changes
+from wizard.flow.outcome import budget_shortfall, offered_concessions
+from wizard.model.inputs.revisions import is_unchanged_since_sent
+from wizard.model.labels.names import join_texts, join_with_and
+from wizard.model.results.assessment import Assessment
+from wizard.model.results.change_pricing import Change, ChangePricer, PricedChange
+from wizard.model.results.design import Design
+from wizard.model.results.ports import OTHER_CONNECTOR_KEY
+from wizard.model.sales.lost_prices import describe_lost_prices
+from wizard.model.sales.server_price_changes import describe_unused_price
+from wizard.model.values.text import Text
+from wizard.project.concessions import holds_concessions
+from wizard.project.planning_rules import project_rules
+
+FIT_TO_BUDGET: Final = Text("Fit to budget")
+_MAX_NAMED_CHANGES: Final = 3
+
+
+def find_redesign(pricer: ChangePricer) -> PricedChange | None:
+    """Return what a new search gives, if that fits the budget, meets a missed rule or costs clearly less."""
+    project = pricer.project
+    assessment = pricer.assessment
+    offered = assessment.chosen
+    if offered is None or not project.workload.groups:
+        return None
+    if not needs_new_search(assessment) and not holds_concessions(project):
+        return None  # The sizing has just run this search.
+    is_over_budget = budget_shortfall(assessment) is not None
+    # The budget steers the recommendation by list prices, so a discount may pay for a rule that it has lowered.
+    may_improve = assessment.configured is not None or bool(offered_concessions(assessment))
+    if not is_over_budget and (not may_improve or is_unchanged_since_sent(project)):
+        return None
+    search = partial(searched_again, size=pricer.size, on=pricer.on)
+    priced = pricer.price(Change("fit-budget", FIT_TO_BUDGET, search))
+    design = priced.design
+    if design is None or design.configuration == offered.configuration or not meets_budget(priced):
+        return None
+    priced = _compared_with_standard(priced, pricer)
+    sentences = [*_describe_new_design(priced, assessment), *describe_lost_price(priced, offered)]
+    sentences += filter(None, [priced.describe_side_changes(shows_topology=True)])
+    if is_over_budget:
+        return replace(priced, details=join_texts(sentences, " "))
+    gain = _describe_gain(priced, offered)
+    if gain is None:
+        return None
+    return replace(priced, key="size-again", title=Text("Size again"), details=join_texts((gain, *sentences), " "))
+
+
+def _compared_with_standard(change: PricedChange, pricer: ChangePricer) -> PricedChange:
+    """Return a change whose held trade-offs can be named precisely, such as “3 nodes instead of 4”."""
+    if change.project is pricer.project or not holds_concessions(change.project):
+        return change
+    return replace(change, assessment=pricer.size(change.project, pricer.on, offered_only=True))
+
+
+def _describe_new_design(change: PricedChange, before: Assessment) -> Iterator[Text]:
+    """Yield the trade-offs of a new design, and the parts that change unless those say it all."""
+    assert change.assessment is not None
+    assert change.design is not None
+    assert before.chosen is not None
+    concessions = offered_concessions(change.assessment)
+    if concessions:
+        yield Text("A design within the budget has these trade-offs: {what}.", what=join_with_and(concessions))
+    if not concessions or before.configured is not None:
+        yield summarise_changes(before.chosen, change.design)
+
+
+def _describe_gain(change: PricedChange, offered: Design) -> Text | None:
+    assert change.design is not None
+    if change.design.replicates_for_budget and not offered.configuration.replicated_clusters:
+        return None  # The offer fits the budget without any loss of data.
+    if offered.replicates_for_budget and not change.design.replicates_for_budget:
+        return Text("The budget now covers a design without data loss if a node fails.")
+    if offered.backup_copy == "dropped" and change.design.backup_copy == "assumed":
+        return Text("The budget now covers a copy of the backups at the second site.")
+    if _has_unfit_connector(offered) and not _has_unfit_connector(change.design):
+        return Text("A new design has cards and cables that fit the customer’s equipment.")
+    still_missed = _missed_rules(change.design)
+    if not still_missed <= _missed_rules(offered):
+        return None
+    met = next((deviation for deviation in offered.deviations if deviation.rule not in still_missed), None)
+    if met is not None:
+        return Text("{deviation} A new design meets this.", deviation=met.text)
+    if change.saves(project_rules(change.project)("choice.suggestion_saving")):
+        return Text("A new design costs less.")
+    return None
+
+
+def _has_unfit_connector(design: Design) -> bool:
+    return any(warning.key == OTHER_CONNECTOR_KEY for warning in design.warnings)
+
+
+def describe_lost_price(change: PricedChange, offered: Design) -> Iterator[Text]:
+    """Warn if a change replaces a server or a part for which a price, a cost or a margin is entered."""
+    terms = change.project.offer
+    if change.design is None:
+        return
+    if (lost := describe_lost_prices(terms, offered, change.design)) is not None:
+        yield lost
+    elif describe_unused_price(terms, change.design.bill) and not describe_unused_price(terms, offered.bill):
+        yield Text("The server model changes, so what you entered for it under Prices would no longer apply.")
+
+
+def describe_given_up_prices(change: PricedChange) -> Text | None:
+    """Say which entered prices a priced change gives up, if it does."""
+    if change.basis is None or change.assessment is None:
+        return None
+    before = change.basis.assessment.chosen
+    after = change.assessment.chosen
+    if before is None or after is None:
+        return None
+    return describe_lost_prices(change.basis.project.offer, before, after)
+
+
+def needs_new_search(assessment: Assessment) -> bool:
+    """Return whether the budget does not steer the whole total, because parts stay or the offer has more items."""
+    design = assessment.chosen
+    has_other_total = design is not None and assessment.offer_total_net != design.price.total_net
+    has_given_parts = any(state != "automatic" for state in assessment.part_states.values())
+    return has_given_parts or has_other_total or assessment.configured_by_revision
+
+
+def meets_budget(change: PricedChange) -> bool:
+    """Return whether a change gives a design whose offer is within the budget, if there is one."""
+    return change.design is not None and change.assessment is not None and budget_shortfall(change.assessment) is None
+
+
+def _missed_rules(design: Design) -> set[str]:
+    return {deviation.rule for deviation in design.deviations}
+
+
+def summarise_changes(before: Design, after: Design) -> Text:
+    """Name the first few changes that a proposed design would bring."""
+    changes = describe_hardware_changes(before, after)
+    if not changes:
+        return Text("Only smaller parts would change.")
+    if len(changes) > _MAX_NAMED_CHANGES:
+        further = Text("{n:further change|further changes}", n=len(changes) - _MAX_NAMED_CHANGES)
+        changes = [*changes[:_MAX_NAMED_CHANGES], further]
+    return Text("Proposed changes: {changes}.", changes=join_texts(changes, "; "))

@@ -1,0 +1,1 @@
+"""The Sites step: layouts, the standby site and branches, each with its price."""

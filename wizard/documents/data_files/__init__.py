@@ -1,0 +1,1 @@
+"""The bill and the request as CSV or JSON, for other programs."""

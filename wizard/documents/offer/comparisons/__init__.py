@@ -1,0 +1,1 @@
+"""The offer beside something else: today's costs, other designs, the last revision."""

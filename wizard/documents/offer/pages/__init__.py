@@ -1,0 +1,1 @@
+"""Whole pages and documents, joined from the sections in the other folders."""

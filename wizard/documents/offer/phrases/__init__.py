@@ -1,0 +1,1 @@
+"""The names and sentences that several sections and the window share."""

@@ -1,0 +1,1 @@
+"""What a reader must know first: the proposal, its key facts and its conditions."""

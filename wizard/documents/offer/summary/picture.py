@@ -1,0 +1,42 @@
+"""The picture of the design in a document."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from wizard.documents.blocks import Block, Figure
+from wizard.documents.drawings.scene import scaled_scene
+from wizard.documents.drawings.system.canvas import WIDTH, Detail
+from wizard.documents.drawings.system.picture import View, design_picture
+from wizard.documents.offer.source import DocumentSource
+from wizard.documents.offer.summary.key_facts import describe_node_models
+from wizard.documents.page_theme import TEXT_WIDTH
+from wizard.model.values.text import Text
+
+
+def picture_blocks(source: DocumentSource, detail: Detail | None = None) -> Iterator[Block]:
+    """Yield the picture in the width of the text, if any machine is known."""
+    if detail is None:
+        detail = "page" if source.is_brief and not source.is_annex else "overview"
+    # Each result of the drill says where the VMs run.
+    state = next(iter(source.offer.sized.failures), source.offer.placement)
+    has_captions = not (source.is_bill or source.is_report)
+    view = View(
+        detail,
+        state,
+        cluster=source.offer.design.main_index,
+        has_captions=has_captions,
+        is_plain=source.is_report,
+        has_containers=bool(source.facts.guests.containers) and not source.is_report,
+        node_models=_models_for_captions(source),
+    )
+    picture = design_picture(source.offer.design, source.formatter, source.measure, view)
+    if picture.scene.shapes:
+        yield Figure(scaled_scene(picture.scene, TEXT_WIDTH / WIDTH), "", picture.description)
+
+
+def _models_for_captions(source: DocumentSource) -> dict[str, Text]:
+    """Return the names of the nodes' models by part, unless the first key fact has them."""
+    if describe_node_models(source.offer, source.facts) is not None:
+        return {}
+    return {model.part: model.label for model in source.offer.node_models}

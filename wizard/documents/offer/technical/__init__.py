@@ -1,0 +1,1 @@
+"""The sections on the requirements and on the design that meets them."""

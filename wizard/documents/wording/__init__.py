@@ -1,0 +1,1 @@
+"""Figures and names in words, which the window and all documents share."""

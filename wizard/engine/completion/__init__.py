@@ -1,0 +1,1 @@
+"""Complete hardware after a change: the nodes, pools, ports and backup that must follow."""

@@ -1,1 +1,0 @@
-"""Steps, plain-language questions and help of the wizard."""

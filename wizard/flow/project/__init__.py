@@ -1,1 +1,0 @@
-"""Opening, editing and undoing a project."""

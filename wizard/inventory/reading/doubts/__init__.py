@@ -1,0 +1,1 @@
+"""Ask about or mark the rows and columns that have a second reading."""

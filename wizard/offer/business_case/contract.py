@@ -1,0 +1,134 @@
+"""The contract that moving avoids. It depends on today's estate and on what stays, and on nothing in the offer."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping
+from decimal import Decimal
+from typing import Any, Final
+
+from wizard.model.labels.names import abbreviate_names
+from wizard.model.parts.servers import ASSUMED_SOCKETS, Server
+from wizard.model.results.current_clusters import CurrentCluster, plan_changes
+from wizard.model.values.money import round_to_whole
+from wizard.model.values.text import Text
+from wizard.model.values.units import MONTHS_PER_YEAR, ceil_div
+from wizard.offer.business_case.inputs import CaseInputs, describe_yearly, month_date
+from wizard.offer.business_case.schedule import RowPlan, yearly
+from wizard.offer.currency import in_offer_currency
+
+_AFTER_CONTRACT: Final = "contract_months + 1"
+_FORCED_MONTHS: Final = "12 * ceil(max(parallel_months - contract_months, 0) / 12)"
+"""A migration that outlasts the contract pays whole years of its renewal."""
+
+
+def contract_lines(inputs: CaseInputs) -> Iterator[RowPlan]:
+    """Yield the renewal, and take back the part of it that only giving up a site would save."""
+    _set_shares(inputs)
+    costs = inputs.costs
+    is_entered = costs.contract_net is not None or costs.renewal_net is not None
+    if not is_entered and (inputs.has_yearly_rows or inputs.platform != "vmware"):
+        return
+    inputs.set("renewal", costs.renewal_net, costs.contract_net)
+    title = Text("Contract renewal")
+    if inputs.platform == "vmware":
+        title = Text("VMware renewal")
+        _estimate_vmware_price(inputs)
+    if inputs.values["renewal"].basis != "missing":
+        inputs.set("contract", costs.contract_net, inputs.value("renewal"))
+    _note_contract_end(inputs)
+    renewal = "renewal * (1 - old_share)"
+    forced = yearly(renewal, _AFTER_CONTRACT, f"contract_months + {_FORCED_MONTHS}")
+    yield RowPlan("renewal", title, [yearly(renewal, _AFTER_CONTRACT)], [forced], _describe_renewal(inputs))
+    if share := inputs.value("dropped_share"):
+        note = Text("{share:exact} % of the cores; staying could give these up too", share=100 * share)
+        dropped = yearly("renewal * dropped_share", _AFTER_CONTRACT)
+        yield RowPlan("unreplaced", Text("Contract for what is given up"), moving=[dropped], note=note)
+
+
+def is_renewal_guessed(inputs: CaseInputs) -> bool:
+    """Return whether the renewal is neither the entered quote nor the entered contract."""
+    entered = (inputs.costs.renewal_net, inputs.costs.contract_net)
+    return "renewal" in inputs.values and inputs.value("renewal") not in entered
+
+
+def _note_contract_end(inputs: CaseInputs) -> None:
+    if inputs.value("contract_months"):
+        text = Text("You pay today’s contract either way, until {day:month}.")
+        if inputs.costs.contract_until is None:
+            text = Text("You pay today’s contract either way; we assume that it ends in {day:month}.")
+        inputs.notes.append(text.filled(day=inputs.contract_end))
+
+
+def _describe_renewal(inputs: CaseInputs) -> Text:
+    """Return the calculation of the row, such as "4 years at 54,000, from November 2027"."""
+    if inputs.values["renewal"].basis == "missing":
+        return Text("The price is not known")
+    start = inputs.whole("contract_months")
+    months = inputs.whole("months") - start
+    if months <= 0:
+        return Text("Today’s contract covers the whole period")
+    rate = describe_yearly(months, inputs.value("renewal"))
+    if is_renewal_guessed(inputs):
+        rate = Text("{things:title} (estimate)", things=rate)
+    first_day = month_date(inputs.offer.date, start + 1)
+    text = Text("{rate}, from {day:month}", rate=rate, day=first_day)
+    if share := inputs.value("old_share"):
+        text = Text("{periods}, less {share:exact} % for what stays", periods=text, share=100 * share)
+    overrun = inputs.whole("parallel_months") - start
+    if overrun > 0:
+        forced = min(MONTHS_PER_YEAR * ceil_div(overrun, MONTHS_PER_YEAR), months)
+        sentence = Text("{periods}. The migration outlasts today’s contract, so moving pays {n:month|months} too.")
+        text = sentence.filled(periods=text, n=forced)
+    return text
+
+
+def _set_shares(inputs: CaseInputs) -> None:
+    """Set the shares of today's cores that stay on the old platform, and that are given up."""
+    design = inputs.offer.design
+    changes = plan_changes(inputs.clusters, design)
+    total = 0
+    staying = 0
+    dropped = 0
+    for cluster in inputs.clusters:
+        size = cluster.cores if inputs.hosts else _running_vcpus(cluster)
+        total += size
+        if cluster.target == "exclude" or not design.has_nodes:
+            staying += size
+        elif cluster.site in changes.given_up or (cluster.is_recovery and changes.loses_recovery):
+            dropped += size
+    inputs.set_share("old_share", staying, total)
+    inputs.set_share("dropped_share", dropped, total)
+    if names := changes.left_out:
+        text = Text("The contract continues for what stays on today’s platform: {names}.")
+        inputs.exclusions.append(text.filled(names=abbreviate_names(names)))
+    if names := changes.given_up:
+        inputs.exclusions.append(Text("Giving up {names} is not counted as a saving.", names=abbreviate_names(names)))
+    elif dropped:
+        inputs.exclusions.append(Text("Giving up today’s disaster recovery is not counted as a saving."))
+
+
+def _estimate_vmware_price(inputs: CaseInputs) -> None:
+    """Price today's licensed cores, unless the renewal is quoted or today's contract costs more."""
+    costs = inputs.costs
+    cores = costs.licensed_cores or _billed_cores(inputs.hosts, inputs.defaults)
+    if not cores:
+        return
+    inputs.set("cores", costs.licensed_cores, cores)
+    list_price = inputs.defaults["vmware_core_net"][costs.vmware_edition or "unknown"]
+    price = in_offer_currency(inputs.offer, list_price, inputs.defaults["currency"])
+    if costs.renewal_net is not None or price is None:
+        return
+    per_core = round_to_whole(Decimal(price))
+    if per_core * cores > inputs.value("renewal"):
+        inputs.set("renewal", None, Decimal(per_core * cores))
+        text = Text("We estimate VMware from reported prices: {n:core|cores} at {price} {currency} a year.")
+        inputs.notes.append(text.filled(price=per_core, currency=inputs.offer.currency, n=cores))
+
+
+def _billed_cores(hosts: Iterable[Server], defaults: Mapping[str, Any]) -> int:
+    least: int = defaults["min_cores_per_cpu"]
+    return sum(host.count * max(host.cores, (host.sockets or ASSUMED_SOCKETS) * least) for host in hosts)
+
+
+def _running_vcpus(cluster: CurrentCluster) -> int:
+    return cluster.count * sum(group.count * group.vcpus for group in cluster.groups if not group.disks_only)

@@ -1,0 +1,1 @@
+"""The remarks on an offer, of which a blocker prevents sending."""

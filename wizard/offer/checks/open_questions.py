@@ -1,0 +1,42 @@
+"""The questions that change an offer and have no answer yet."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from wizard.model.imported.vm_proposals import list_proposals
+from wizard.model.results.findings import assumes_no_drives
+from wizard.model.sales.offer import Offer, Remark
+from wizard.model.values.text import Text
+from wizard.offer.checks.accepted_warnings import unaccepted_findings
+
+
+def check_open_questions(offer: Offer) -> Iterator[Remark]:
+    """Yield a note for unknown drives, unmarked services and each open proposal."""
+    project = offer.project
+    if not offer.draft or offer.self_assessment:
+        return
+    if offer.has_assumed_sizes:
+        text = Text("Open question: how large are the VMs? Until you enter that, the offer calls their sizes assumed.")
+        yield Remark("note", text)
+    if assumes_no_drives(unaccepted_findings(project.offer, offer.sized.findings)):
+        text = Text(
+            "Open question: which drives do the reused servers have? Until you enter them in “Current "
+            "setup”, the price includes new storage."
+        )
+        yield Remark("note", text)
+    for line in offer.unmarked_work:
+        text = Text("Open question: which service is “{name}”? Until you say, the offer promises only this text.")
+        yield Remark("note", text.filled(name=line.text), line.key, kind="unmarked-service")
+    if project.offer.costs.is_confirmed and offer.costs is not None and offer.costs.case is None:
+        yield Remark("note", Text("The offer has no business case, because none of today’s costs is entered."))
+    case = None if offer.costs is None else offer.costs.case
+    if case is not None and case.saving < 0 and offer.mode != "tender":
+        text = Text("The offer’s business case shows that moving costs {net:estimate} {currency} more than staying.")
+        yield Remark("note", text.filled(net=-case.saving, currency=offer.currency))
+    if project.inventory is None:
+        return
+    for proposal in list_proposals(project.inventory):
+        if proposal.is_open:
+            question = Text("Open question: {vms}. {why}", vms=proposal.title, why=proposal.reason)
+            yield Remark("note", question, kind="open-proposal")

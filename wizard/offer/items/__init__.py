@@ -1,0 +1,1 @@
+"""An offer's items: their prices, numbers, totals, tax and last day."""

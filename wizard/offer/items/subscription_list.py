@@ -1,0 +1,119 @@
+"""Tell the seller when the bundled list of Proxmox's prices ends. Confirming such a price does not renew it."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from datetime import date, timedelta
+from typing import NamedTuple
+
+from wizard.model.inputs.offer_terms import SizedEdit
+from wizard.model.parts.catalogue import Catalogue, Price, Subscription
+from wizard.model.results.line_keys import line_keys
+from wizard.model.sales.offer import Offer, OfferLine, Remark
+from wizard.model.sales.selling_price import NO_EDIT, line_edits
+from wizard.model.values.text import Text
+from wizard.offer.defaults import offer_defaults
+from wizard.offer.items.subscription_prices import base_subscription, bundled_price
+from wizard.persistence.catalogues import bundled_catalogue
+
+
+class ListedLine(NamedTuple):
+    """A subscription that an offer sells at its bundled price."""
+
+    line: OfferLine
+    price: Price
+    entered_on: date | None
+    """The day on which the seller entered or confirmed the same amount."""
+
+
+def bundled_subscription_lines(offer: Offer) -> list[ListedLine]:
+    """Return the subscriptions that an internal offer sells at their bundled prices, confirmed or not."""
+    bill = offer.sized.bill
+    edits = line_edits(bill, offer.project.offer)
+    sold = {line.key: line for line in offer.lines}
+    listed = []
+    for key, line in zip(line_keys(bill), bill, strict=True):
+        edit = edits.get(key, NO_EDIT)
+        if line.group != "subscriptions" or key not in sold or edit.unit_net not in (None, line.usual_net):
+            continue
+        follows_cost = edit.purchase_net is not None and (sold[key].list_net or sold[key].unit_net) != line.usual_net
+        price = bundled_price(line.part, line.price_source)
+        if price is not None and not (follows_cost or edit.removed):
+            listed.append(ListedLine(sold[key], price, _last_stated_on(edit, sold[key])))
+    return listed
+
+
+def _last_stated_on(edit: SizedEdit, sold: OfferLine) -> date | None:
+    """Return the day on which the seller last typed or confirmed an item's price."""
+    days = []
+    if edit.unit_net is not None and edit.price_date is not None:
+        days.append(edit.price_date)
+    if sold.price_entered and edit.confirmed_on is not None:
+        days.append(edit.confirmed_on)
+    return max(days, default=None)
+
+
+def bundled_subscription_prices(offer: Offer) -> list[Price]:
+    """Return the prices of those subscriptions."""
+    return [listed.price for listed in bundled_subscription_lines(offer)]
+
+
+def has_ended_subscriptions(offer: Offer) -> bool:
+    """Return whether an internal offer takes subscriptions from an ended list: ours, or the seller's."""
+    if any(price.valid_until < offer.date for price in bundled_subscription_prices(offer)):
+        return True
+    return any(line.group == "subscriptions" and not (line.own or line.price_entered) for line in offer.expired_lines)
+
+
+def _describe_end(prices: Iterable[Price], on: date, needed_until: date) -> Text | None:
+    last_day = min((price.valid_until for price in prices), default=needed_until)
+    if last_day >= needed_until:
+        return None
+    if last_day < on:
+        return Text("The bundled Proxmox prices were valid until {day:date}.", day=last_day)
+    return Text("The bundled Proxmox prices are valid only until {day:date}.", day=last_day)
+
+
+def check_subscription_list(offer: Offer) -> Iterator[Remark]:
+    """Yield a note if a draft is valid for longer than its bundled subscription prices."""
+    if not offer.draft or offer.self_assessment:
+        return
+    lines = bundled_subscription_lines(offer)
+    ending = _describe_end((listed.price for listed in lines), offer.date, offer.valid_until)
+    if ending is None:
+        return
+    text = Text("{ending} This offer runs beyond that date, so renew them.")
+    if any(listed.price.valid_until < offer.date for listed in lines):
+        text = Text("{ending} This offer still uses them, so renew them.")
+    yield Remark("note", text.filled(ending=ending), lines[0].line.key, subject="subscriptions")
+
+
+def describe_end_briefly(offer: Offer) -> Iterator[Text]:
+    """Yield only the last day, for a result that promises no price to anyone."""
+    # The customer's offer no longer knows the source of its prices, but it has the remark.
+    for remark in offer.remarks:
+        if remark.subject == "subscriptions" and isinstance(ending := dict(remark.text.values).get("ending"), Text):
+            yield ending
+
+
+def describe_ending_subscriptions(catalogue: Catalogue, on: date) -> Text | None:
+    """Say the same of a catalogue, if an offer of this day would outlast its bundled subscription prices."""
+    prices = (bundled_price(part.id, part.price.source) for part in catalogue.subscriptions)
+    valid_days = int(str(offer_defaults()["valid_days"]))
+    return _describe_end(filter(None, prices), on, on + timedelta(days=valid_days))
+
+
+def with_terminal_hint(ending: Text, part_id: str = "pve-basic-1") -> Text:
+    """Add how to enter a subscription's new price without the window."""
+    text = Text("{text} Enter a current price with: rackwright prices --set {part}.net=AMOUNT --out FILE --use")
+    return text.filled(text=ending, part=part_id)
+
+
+def subscription_warnings(offer: Offer) -> Iterator[Text]:
+    """Yield an offer's note on the end of its subscription prices, with a subscription that is still to be renewed."""
+    catalogue = bundled_catalogue()
+    parts = {line.key: catalogue.parts.get(line.part) for line in offer.lines}
+    for remark in offer.remarks:
+        part = parts.get(remark.key or "")
+        if remark.subject == "subscriptions" and isinstance(part, Subscription):
+            yield with_terminal_hint(remark.text, base_subscription(catalogue, part).id)

@@ -1,0 +1,1 @@
+"""What an offer's price covers: services, scope of work and conditions."""

@@ -1,0 +1,1 @@
+"""Load, edit and save the seller's catalogue."""

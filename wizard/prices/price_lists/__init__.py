@@ -1,0 +1,1 @@
+"""Apply a supplier's price list to the catalogue."""

@@ -1,0 +1,153 @@
+"""The report of a price list import, as lines for a terminal and as rows for the window."""
+
+from __future__ import annotations
+
+import shlex
+from collections.abc import Iterable, Iterator
+from dataclasses import dataclass
+from decimal import Decimal
+from typing import Literal
+
+from wizard.model.imported.price_list import PriceReport, PriceRow, ProblemKind, RowProblem, TakenPrice
+from wizard.model.labels.names import join_texts
+from wizard.model.values.text import Language, Text
+from wizard.prices.parts.articles import row_key
+from wizard.prices.parts.field_labels import describe_assumed
+from wizard.prices.reading.part_descriptions import describe_part
+from wizard.prices.terms_in_use import term_lines
+
+_MAX_PRINTED_UNMATCHED = 10
+_MAX_PRINTED_PRODUCTS = 500
+
+
+def price_report_lines(report: PriceReport, language: Language) -> Iterator[str]:
+    """Yield the import report as lines for a terminal."""
+    yield Text(
+        "{file}: {rows:row|rows}, prices of {taken:part|parts} taken ({changed} changed), {untouched:part|parts} not "
+        "in the list",
+        file=report.file,
+        rows=report.rows,
+        taken=report.taken,
+        changed=report.changed,
+        untouched=report.untouched,
+    ).render(language)
+    notes = (*report.column_notes, *report.currency_notes, report.lacks, report.estimates, *report.notes)
+    for note in (*term_lines(report.terms), *notes):
+        if note is not None:
+            yield note.render(language)
+    if report.missing is not None:
+        text = Text("{missing}. With --complete, they are no longer proposed.")
+        if report.mapping is not None and report.mapping.is_complete:
+            text = Text("{missing}. They are no longer proposed.")
+        yield text.filled(missing=report.missing).render(language)
+    unmatched = [problem for problem in report.problems if problem.kind == "unknown-part"]
+    is_counted = len(unmatched) + report.unlisted > _MAX_PRINTED_UNMATCHED
+    for problem in report.problems:
+        if not (is_counted and problem.kind == "unknown-part"):
+            yield _problem_line(problem).render(language)
+    if len(report.prices) <= _MAX_PRINTED_PRODUCTS:
+        for price in report.prices:
+            if price.is_new or price.assumed:
+                text = Text(
+                    "row {row}, {part}: imported as {id}", row=str(price.row), part=price.part[:60], id=price.id
+                )
+                yield with_assumed(text, price.assumed).render(language)
+    if is_counted:
+        descriptions = (describe_part(row.text) for row in report.unmatched)
+        parts = sum(1 for described in descriptions if described.kind and not described.unsuitable)
+        text = Text("rows that match no part: {n}, of which at least {parts} describe other server parts")
+        yield text.filled(n=len(unmatched) + report.unlisted, parts=parts).render(language)
+    yield from _next_step_lines(report, language)
+
+
+def _next_step_lines(report: PriceReport, language: Language) -> Iterator[str]:
+    """Yield the options with which the incomplete and the proposed rows can be imported."""
+    incomplete = {problem.row for problem in report.problems if problem.kind == "incomplete"}
+    questions = [question for question in report.questions if question.row.number in incomplete]
+    for question in questions[:_MAX_PRINTED_UNMATCHED]:
+        arguments = (shlex.quote(f"{row_key(question.row)}.{name}=") for name in question.fields)
+        flags = " ".join(f"--data {argument}…" for argument in arguments)
+        yield Text("row {row} needs: {flags}", row=str(question.row.number), flags=flags).render(language)
+    best = [proposal for proposal in report.proposals if proposal.is_best]
+    if best:
+        yield Text("--accept imports {n:proposal|proposals}", n=len(best)).render(language)
+
+
+def with_assumed(text: Text, fields: Iterable[str]) -> Text:
+    """Return a text with the fields that a product has from its class, if any."""
+    assumed = describe_assumed(fields)
+    return text if assumed is None else join_texts((text, assumed), "; ")
+
+
+def describe_row_remark(row: PriceRow) -> Text | None:
+    """Return why a row's price may not be that of a single piece, or else the supplier's remark on it."""
+    if (row.order_quantity or 1) > 1:
+        return Text("the price applies only from {n:piece|pieces}", n=row.order_quantity)
+    if row.quantity_remark:
+        return Text("“{remark}”: this may be a volume price", remark=row.quantity_remark)
+    if row.remark and not (row.used_mark or row.pack_remark):
+        return Text("the supplier remarks: “{remark}”", remark=row.remark)
+    return None
+
+
+def with_row_remark(text: Text, row: PriceRow) -> Text:
+    """Return the reason for a proposal. A limit comes first, because a narrow column cuts off the rest."""
+    limit = describe_row_remark(row)
+    return text if limit is None else join_texts((limit, text), "; ")
+
+
+def _problem_line(problem: RowProblem) -> Text:
+    message = Text("row {row}, {part}: {text}", row=str(problem.row), part=problem.part[:60], text=problem.text)
+    return (Text("{words} (imported)") if problem.taken else Text("{words} (not imported)")).filled(words=message)
+
+
+PriceRowKind = Literal["taken"] | ProblemKind
+
+
+@dataclass(frozen=True, slots=True)
+class PriceReportRow:
+    """One price list row as displayed in the import report: its part, its outcome and the reason."""
+
+    row: int
+    part: str
+    kind: PriceRowKind
+    text: Text
+    id: str = ""
+    before: Decimal | None = None
+    after: Decimal | None = None
+
+
+def price_report_rows(report: PriceReport) -> tuple[PriceReportRow, ...]:
+    """Return the outcome of every row in list order; an imported row with a remark appears only once."""
+    remarks = {problem.row: problem for problem in report.problems if problem.taken}
+    rows = [
+        PriceReportRow(
+            price.row,
+            price.part,
+            remarks[price.row].kind if price.row in remarks else "taken",
+            remarks[price.row].text if price.row in remarks else _describe_price_change(price),
+            price.id,
+            price.before,
+            price.after,
+        )
+        for price in report.prices
+    ]
+    rows += [
+        PriceReportRow(problem.row, problem.part, problem.kind, problem.text)
+        for problem in report.problems
+        if not problem.taken
+    ]
+    return tuple(sorted(rows, key=lambda row: row.row))
+
+
+def _describe_price_change(price: TakenPrice) -> Text:
+    if price.is_new:
+        return with_assumed(Text("a part of its own"), price.assumed)
+    if price.currencies is not None:
+        text = Text("now {after:money} {new}, before {before:money} {old}")
+        old, new = price.currencies
+        return with_assumed(text.filled(after=price.after, new=new, before=price.before, old=old), price.assumed)
+    if price.before == price.after:
+        return with_assumed(Text("imported, unchanged"), price.assumed)
+    text = Text("now {after:money}, before {before:money}", after=price.after, before=price.before)
+    return with_assumed(text, price.assumed)

@@ -1,0 +1,111 @@
+"""The selling price, purchase price and validity that follow from a price list row."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from datetime import date, timedelta
+from decimal import Decimal
+
+from wizard.model.imported.price_list import (
+    PriceRow,
+)
+from wizard.model.parts.catalogue import DEFAULT_PRICE_VALID_DAYS, Part, Price, Subscription
+from wizard.model.parts.price_mapping import PriceMapping
+from wizard.model.values.money import to_cents
+from wizard.model.values.text import Text
+from wizard.prices.price_lists.import_state import ImportState
+
+_CENT = Decimal("0.01")
+
+
+def row_price(state: ImportState, row: PriceRow, part: Part) -> Price | None:
+    """Return a row's price, or record its problem and return None."""
+    list_net = row.list_net or None
+    purchase = _purchase_price(state, row)
+    selling = selling_price(state.prices.mapping, row, purchase, part)
+    if selling is None:
+        message = Text("the price is missing")
+        if purchase:
+            message = Text("there is a purchase price but no list or selling price; a markup would provide one")
+        state.add_problem(row, "missing-price", message)
+        return None
+    days = state.prices.mapping.valid_days or DEFAULT_PRICE_VALID_DAYS
+    last_day = row.valid_until or state.prices.last_day
+    until = last_day or max(row.date or state.on, state.on) + timedelta(days=days)
+    since = row.date or min(state.on, until)
+    for message in _date_problems(row, since, until, state.on):
+        state.add_problem(row, "date", message, taken=until >= since)
+    if until < since:
+        return None
+    price = Price(
+        net=selling,
+        source=", ".join(filter(None, (state.prices.file, row.supplier_number))),
+        date=since,
+        valid_until=until,
+        end_assumed=last_day is None and state.prices.mapping.valid_days is None,
+        confidence="A",
+        list_net=list_net,
+        discount_percent=row.discount_percent,
+        purchase_net=purchase,
+        currency=None if row.currency == state.catalogue.currency else row.currency,
+    )
+    if purchase is not None and selling <= purchase and not price.at_cost:
+        message = Text(
+            "the selling price of {selling:money} is not above the purchase price of {purchase:money}",
+            selling=selling,
+            purchase=purchase,
+        )
+        state.add_problem(row, "contradiction", message, taken=True)
+    return price
+
+
+def discounted_price(row: PriceRow) -> Decimal | None:
+    """Return a row's list price less its discount, if it has both."""
+    if not row.list_net or row.discount_percent is None:
+        return None
+    return to_cents(row.list_net * (100 - row.discount_percent) / 100)
+
+
+def _purchase_price(state: ImportState, row: PriceRow) -> Decimal | None:
+    """Return the row's purchase price, or else its list price less the discount."""
+    if (discounted := discounted_price(row)) is None:
+        return row.purchase_net
+    if row.purchase_net is None:
+        return discounted
+    if abs(discounted - row.purchase_net) > _CENT:
+        message = Text(
+            "list price less discount is {made:money}, but the net price given is {net:money}; the net price applies",
+            made=discounted,
+            net=row.purchase_net,
+        )
+        state.add_problem(row, "contradiction", message, taken=True)
+    return row.purchase_net
+
+
+def selling_price(mapping: PriceMapping, row: PriceRow, purchase: Decimal | None, part: Part) -> Decimal | None:
+    """Return a row's selling price, or None.
+
+    If the list has only purchase prices, they are used unchanged and identified by :attr:`Price.at_cost`. If it has a
+    selling or list price column, a row without a value there has no price. A subscription sells at its list price.
+    """
+    if row.selling_net:
+        return row.selling_net
+    if mapping.markup_percent is not None and purchase and not (isinstance(part, Subscription) and row.list_net):
+        return to_cents(purchase * (100 + mapping.markup_percent) / 100)
+    if row.list_net:
+        return row.list_net
+    return None if {"list", "selling"} & mapping.columns.keys() else purchase or None
+
+
+def _date_problems(row: PriceRow, since: date, until: date, on: date) -> Iterator[Text]:
+    if until < since:
+        yield Text("the price expires on {until}, before its start date of {since}", until=until, since=since)
+    elif until < on:
+        yield Text("the price was valid until {until}", until=until)
+    elif since > on:
+        yield Text("the price is only valid from {since}", since=since)
+
+
+def price_amounts(price: Price) -> tuple[Decimal | str | None, ...]:
+    """Return the amounts by which prices are compared."""
+    return price.net, price.list_net, price.discount_percent, price.purchase_net, price.currency

@@ -1,0 +1,1 @@
+"""Read suppliers' files: price lists, quotes and returned requests."""

@@ -1,0 +1,1 @@
+"""Enter the prices of a returned request as the costs of an offer."""

@@ -1,0 +1,1 @@
+"""What differs between two revisions, compared by what they print."""

@@ -1,0 +1,1 @@
+"""Read other people's files into tables, and recognise their headings and cells."""

@@ -1,0 +1,1 @@
+"""Write the bid, and list what the bidder must check before submitting it."""

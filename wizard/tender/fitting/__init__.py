@@ -1,0 +1,1 @@
+"""Fit the design to the requirements that it misses."""

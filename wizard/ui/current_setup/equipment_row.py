@@ -1,0 +1,175 @@
+"""One row of existing servers or storage, and the captions above the rows."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+from typing import Final
+
+from PySide6.QtCore import Qt, Signal
+from PySide6.QtWidgets import QFrame, QHBoxLayout, QSizePolicy, QVBoxLayout, QWidget
+
+from wizard.choices.current_setup.equipment import STORAGE_PATH, is_dated_with_import
+from wizard.model.inputs.project import Project
+from wizard.model.parts.servers import Server
+from wizard.model.values.text import Text
+from wizard.ui.current_setup.equipment_kinds import EquipmentKind
+from wizard.ui.state.session import Session
+from wizard.ui.text.i18n import localise, tr
+from wizard.ui.widgets.base import create_button, create_label, set_style_property, show_text
+from wizard.ui.widgets.collapsible import LinkedSection
+from wizard.ui.widgets.fields.form import CheckField
+from wizard.ui.widgets.fields.record_fields import PartLine, RecordFields
+
+BUTTONS_WIDTH: Final = 100
+FIELD_GAP: Final = 7
+_KEEP_SHARE: Final = 130
+_MIN_WIDTHS: Final = {"count": 46, "kind": 136, "memory": 92, "year": 112, "redundant": 112, "site": 100, "keep": 96}
+"""These cells do not give way in a narrow window, or their text would be cut off."""
+
+
+def _line_up(kind: EquipmentKind, cells: Mapping[str, QWidget], buttons: QWidget) -> QHBoxLayout:
+    """Give each cell its column's share of the width, whatever it holds, so that all rows line up."""
+    shares = {column.key: column.width for column in kind.columns} | {"keep": _KEEP_SHARE}
+    line = QHBoxLayout()
+    line.setContentsMargins(0, 0, 0, 0)
+    line.setSpacing(FIELD_GAP)
+    for key, cell in cells.items():
+        policy = cell.sizePolicy()
+        policy.setHorizontalPolicy(QSizePolicy.Policy.Ignored)
+        cell.setSizePolicy(policy)
+        cell.setMinimumWidth(_MIN_WIDTHS.get(key, 0))
+        line.addWidget(cell, shares[key])
+    buttons.setFixedWidth(BUTTONS_WIDTH)
+    line.addWidget(buttons)
+    return line
+
+
+def _slot_for(widget: QWidget) -> QWidget:
+    """Return a cell that keeps its width while the widget in it is hidden."""
+    slot = QWidget()
+    layout = QHBoxLayout(slot)
+    layout.setContentsMargins(0, 0, 0, 0)
+    layout.addWidget(widget, 1, Qt.AlignmentFlag.AlignVCenter)
+    return slot
+
+
+def _asks_for_year(project: Project, record: object) -> bool:
+    return not (isinstance(record, Server) and is_dated_with_import(project, record))
+
+
+class EquipmentCaptions(QWidget):
+    """The name of each column."""
+
+    def __init__(self, kind: EquipmentKind) -> None:
+        super().__init__()
+        self._kind = kind
+        self._labels = {column.key: create_label("", "caption", wrap=True) for column in kind.columns}
+        for label in self._labels.values():
+            label.setAlignment(Qt.AlignmentFlag.AlignBottom)
+        cells: dict[str, QWidget] = dict(self._labels)
+        if kind.path == STORAGE_PATH:
+            cells["keep"] = QWidget()
+        self.setLayout(_line_up(kind, cells, QWidget()))
+
+    def show_columns(self, project: Project, rows: Iterable[EquipmentRow]) -> None:
+        """Name the columns that some row has."""
+        has_year = any(_asks_for_year(project, row.record.stored) for row in rows)
+        for column in self._kind.columns:
+            label = self._labels[column.key]
+            label.setVisible(column.applies_to(project))
+            label.setText(localise(column.title) if has_year or column.key != "year" else "")
+
+
+class EquipmentRow(QFrame):
+    """The row at one position. It becomes a stored row without being replaced, so that typing can go on."""
+
+    removal_requested = Signal(int)
+    details_toggled = Signal(int, bool)
+
+    def __init__(self, session: Session, kind: EquipmentKind, row: int) -> None:
+        super().__init__()
+        self._session = session
+        self._kind = kind
+        self._row = row
+        path = f"{kind.path}.{row}"
+        self.setAccessibleName(tr("{column}, row {row}", column=kind.title, row=row + 1))
+        self.record = RecordFields(session, path, kind.form(row), self, kind.new_path)
+        self.record.takes_tables = True
+        self.record.shown.connect(self._show_state)
+        self._describe_lines()
+        self._cells = {key: _slot_for(field) for key, field in self.record.fields.items()}
+        self.keep: CheckField | None = None
+        if kind.path == STORAGE_PATH:
+            self.keep = CheckField(session, f"{path}.keep", Text("Keep"))
+            self._cells["keep"] = _slot_for(self.keep)
+        self.details = LinkedSection(tr("Details"), name=f"details-{path}", has_arrow=True)
+        self.details.body.setContentsMargins(0, 6, 0, 2)
+        self.details.toggled.connect(self._on_details_toggled)
+        self.remove = create_button("✕", "link", name=f"remove-{path}")
+        self.message = create_label("", "caption", wrap=True)
+        self.message.setContentsMargins(0, 6, 0, 0)
+        column = QVBoxLayout(self)
+        column.setContentsMargins(0, 0, 0, 0)
+        column.setSpacing(0)
+        column.addLayout(_line_up(kind, self._cells, self._create_buttons()))
+        column.addWidget(self.message)
+        column.addWidget(self.details)
+
+    def _describe_lines(self) -> None:
+        for column in self._kind.columns:
+            field = self.record.fields[column.key]
+            if isinstance(field, PartLine):
+                field.set_placeholder(localise(self._kind.placeholders.get(column.key)))
+                field.edit.setToolTip(localise(self._kind.tooltips.get(column.key)))
+                if column.numeric:
+                    field.edit.setAlignment(Qt.AlignmentFlag.AlignRight)
+
+    def _create_buttons(self) -> QWidget:
+        self.remove.setProperty("level", "quiet")
+        self.remove.setAccessibleName(tr("Remove this row"))
+        self.remove.setToolTip(self.remove.accessibleName())
+        self.remove.clicked.connect(self._on_remove)
+        buttons = QWidget()
+        line = QHBoxLayout(buttons)
+        line.setContentsMargins(0, 0, 0, 0)
+        line.setSpacing(0)
+        line.addWidget(self.details.button)
+        line.addStretch(1)
+        line.addWidget(self.remove)
+        return buttons
+
+    def focus_first_field(self) -> None:
+        next(iter(self.record.fields.values())).setFocus(Qt.FocusReason.TabFocusReason)
+
+    def show_row(self, *, asks_to_keep: bool) -> None:
+        """Show the stored row or its draft."""
+        project = self._session.project
+        stored = self.record.stored
+        self.record.refresh()
+        for column in self._kind.columns:
+            self._cells[column.key].setVisible(column.applies_to(project))
+        if "year" in self.record.fields:
+            self.record.fields["year"].setVisible(_asks_for_year(project, stored))
+        if self.keep is not None:
+            self.keep.setVisible(asks_to_keep and stored is not None)
+            if stored is not None:
+                self.keep.refresh()
+
+    def _show_state(self) -> None:
+        record = self.record
+        is_stored = record.stored is not None
+        self.details.button.setVisible(is_stored)
+        self.remove.setVisible(is_stored or record.draft is not None or self._row > 0)
+        message = record.problem.message
+        if record.problem.is_incomplete and is_stored:
+            message = tr("This row is incomplete, so its last values still apply. Fill in the marked fields.")
+        elif record.problem.is_incomplete:
+            message = tr("This row is incomplete, so it is not used yet. Fill in the marked fields, or remove the row.")
+        set_style_property(self.message, "level", "warning" if record.problem.is_incomplete else "blocker")
+        show_text(self.message, message)
+
+    def _on_remove(self) -> None:
+        self.removal_requested.emit(self._row)
+
+    def _on_details_toggled(self, is_open: bool) -> None:
+        self.details_toggled.emit(self._row, is_open)

@@ -1,0 +1,68 @@
+"""The fold of the Current setup step."""
+
+from __future__ import annotations
+
+from typing import Final
+
+from wizard.choices.current_setup.hardware_ways import reusable_clusters
+from wizard.choices.current_setup.overview import has_imported_hosts
+from wizard.choices.current_setup.switches import CONNECTOR_PATH
+from wizard.model.values.text import Text
+from wizard.ui.current_setup.witness import WitnessField
+from wizard.ui.state.session import Session
+from wizard.ui.text.i18n import tr
+from wizard.ui.widgets.base import Card
+from wizard.ui.widgets.fields.project_fields import ConditionalFields, MoreSection, create_field
+
+_SPEED_PATH: Final = "existing.switch_gbps"
+_RETIRE_PATH: Final = "existing.retire"
+_IMPORTED_PATHS: Final = (
+    "existing.servers.",
+    "existing.storage.",
+    "existing.keep_nodes",
+    "existing.hypervisor",
+    "existing.topology",
+    "existing.replication",
+    "existing.version",
+    "existing.subscription",
+)
+
+
+class RareEquipment(MoreSection):
+    """The witness, an unusual switch speed and what to retire. After an import, the page adds the rows of equipment."""
+
+    def __init__(self, session: Session) -> None:
+        card = Card()
+        super().__init__("", card)
+        self._session = session
+        self.witness = WitnessField(session)
+        speed = create_field(session, _SPEED_PATH, Text("Exact switch speed"))
+        self._fields = ConditionalFields(session, self.witness, speed, _RETIRE_PATH, columns=3)
+        self._keep = create_field(session, "existing.keep_nodes")
+        card.add(self._fields)
+        card.add(self._keep)
+
+    def refresh(self) -> None:
+        """Show the fields that apply, and name them beside the closed fold."""
+        project = self._session.project
+        has_servers = bool(project.existing.servers)
+        shown = set(self._fields.fields)
+        if not has_servers and not self._fields.fields[_RETIRE_PATH].is_set():
+            shown.remove(_RETIRE_PATH)
+        self._fields.show_only(shown)
+        # As soon as there are servers and VMs, the priced cards ask this.
+        asks_to_keep = not any(cluster.allows("keep") for cluster in reusable_clusters(project))
+        self._keep.setVisible(asks_to_keep)
+        self._keep.refresh()
+        self.unnamed_paths = () if _SPEED_PATH in self._session.drafts else (_SPEED_PATH,)
+        self.unnamed_paths += (CONNECTOR_PATH,)
+        if has_imported_hosts(project):
+            self.unnamed_paths += _IMPORTED_PATHS
+            self.topics = tr("Details of servers and storage, witness, other switch speeds")
+        elif has_servers:
+            self.topics = tr("Witness, other switch speeds, servers to retire")
+        elif asks_to_keep:
+            self.topics = tr("Witness, other switch speeds, an offer for backup only")
+        else:
+            self.topics = tr("Witness, other switch speeds")
+        super().refresh()

@@ -1,1 +1,0 @@
-"""Widgets of the plain-language questions."""
