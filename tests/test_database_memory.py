@@ -34,7 +34,7 @@ def planned_gib(project):
 
 
 def moved_total_warnings(project):
-    findings = SIZER.size(project, DAY, offered_only=True).chosen.findings
+    findings = SIZER.size(project, DAY, depth="offered").chosen.findings
     return [finding for finding in findings if finding.key == "default.reserve_percent/databases"]
 
 
@@ -70,7 +70,7 @@ def test_an_import_reduces_memory_only_on_request(tmp_path, flags, shrinks):
 @pytest.mark.slow
 def test_a_draft_tells_the_seller_that_its_total_has_moved():
     (warning,) = moved_total_warnings(DRAFT)
-    total = SIZER.size(DRAFT, DAY, offered_only=True).offer_total_net
+    total = SIZER.size(DRAFT, DAY, depth="offered").offer_total_net
     assert warning.seller_only
     assert f"to {total:,.0f} EUR" in str(warning.text)
     assert not moved_total_warnings(with_answers(DRAFT, {"workload.shrink_memory": True}))
@@ -78,14 +78,14 @@ def test_a_draft_tells_the_seller_that_its_total_has_moved():
 
 @pytest.mark.slow
 def test_a_quote_repeats_the_warning():
-    assessment = SIZER.size(DRAFT, DAY, offered_only=True)
+    assessment = SIZER.size(DRAFT, DAY, depth="offered")
     (text,) = describe_quoted_total(make_offer(DRAFT, assessment, on=DAY), assessment)
     assert "changes the total from" in str(text)
 
 
 @pytest.mark.slow
 def test_a_draft_whose_total_stays_has_no_warning():
-    hardware = SIZER.size(DRAFT, DAY, offered_only=True).chosen.configuration
+    hardware = SIZER.size(DRAFT, DAY, depth="offered").chosen.configuration
     assert not moved_total_warnings(DRAFT.model_copy(update={"configuration": hardware}))
 
 

@@ -49,7 +49,7 @@ def each(cases):
 
 @cache
 def assessment_of(*names):
-    return SIZER.size(project_with(*names), DAY, offered_only=True)
+    return SIZER.size(project_with(*names), DAY, depth="offered")
 
 
 def hardware_by_role(design):
@@ -178,9 +178,9 @@ def test_the_stored_configuration_gives_the_same_design(names):
     stored = Project.model_validate_json(
         project.model_copy(update={"configuration": design.configuration}).model_dump_json()
     )
-    again = SIZER.size(stored, DAY, offered_only=True).chosen
+    again = SIZER.size(stored, DAY, depth="offered").chosen
     assert (again.nodes, again.price, again.blockers) == (design.nodes, design.price, design.blockers)
-    kept = SIZER.size(keeping_design(project, assessment_of(*names)), DAY, design_only=True).chosen
+    kept = SIZER.size(keeping_design(project, assessment_of(*names)), DAY, depth="design").chosen
     assert (kept.configuration, kept.price) == (design.configuration, design.price)
 
 
@@ -196,7 +196,7 @@ def test_one_more_node_changes_only_what_it_marks(names):
             editor.step("nodes_per_site", 1)
         return
     state = editor.step("nodes_per_site", 1)
-    changed = SIZER.size(state.project, DAY, offered_only=True).chosen
+    changed = SIZER.size(state.project, DAY, depth="offered").chosen
     before = design_values(design, scope)
     after = design_values(changed, scope)
     assert after["nodes_per_site"] == before["nodes_per_site"] + 1
@@ -302,7 +302,7 @@ def test_the_self_assessment_shows_the_chosen_design_among_feasible_choices(name
     assert 2 <= len({choice.key for choice in result.choices}) == len(result.choices) <= 3
     for choice in result.choices:
         chosen = selectable.projects[choice.key]
-        assert estimate_price(SIZER.size(chosen, DAY, offered_only=True)).total_net == choice.estimate.total_net
+        assert estimate_price(SIZER.size(chosen, DAY, depth="offered")).total_net == choice.estimate.total_net
         assert (chosen.budget.net != project.budget.net) == (choice.key == "cheapest")
         assert [(site.name, site.role) for site in chosen.sites] == [(site.name, site.role) for site in project.sites]
         assert chosen.existing.servers == project.existing.servers

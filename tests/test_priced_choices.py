@@ -64,7 +64,7 @@ def applied(deal, choice):
     """Return the offer in the window after the click, and after saving and opening its file."""
     project = deal.edited(choice.project, is_plain=choice.view == "self-assessment")
     project = Project.model_validate_json(project_text(project))
-    return make_offer(project, deal.sizer.size(project, DAY, offered_only=True), on=DAY, view="internal")
+    return make_offer(project, deal.sizer.size(project, DAY, depth="offered"), on=DAY, view="internal")
 
 
 def total_with_licences(offer):

@@ -40,7 +40,7 @@ DEALS = (
 
 
 def offer_of(project):
-    return make_offer(project, SIZER.size(project, DAY, offered_only=True), on=DAY, view="internal")
+    return make_offer(project, SIZER.size(project, DAY, depth="offered"), on=DAY, view="internal")
 
 
 def with_every_reference(project):

@@ -252,7 +252,7 @@ def test_an_option_brings_its_sites_back(site):
 
 def test_without_a_design_the_headline_names_the_conflicting_answers():
     project = with_answers(deal_of(10).project, {"availability.ha": False, "availability.rto_minutes": 5})
-    assert SIZER.size(project, DAY, offered_only=True).chosen is None
+    assert SIZER.size(project, DAY, depth="offered").chosen is None
     conflicts = list(find_conflicts(Deal(project).pricer))
     assert [conflict.key for conflict in conflicts] == ["availability.ha", "availability.rto_minutes"]
     assert describe_conflict(conflicts).render(ENGLISH).startswith("These requirements conflict: no HA; ")

@@ -32,7 +32,7 @@ def main(path, own_parts):
     sizer = sizer_with(own_parts)
 
     def pricer_of(project):
-        return ChangePricer(project, sizer.size(project, DAY, offered_only=True), sizer.size, DAY)
+        return ChangePricer(project, sizer.size(project, DAY, depth="offered"), sizer.size, DAY)
 
     def seconds_of(prices):
         started = process_time()

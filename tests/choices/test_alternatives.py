@@ -25,7 +25,7 @@ pytestmark = pytest.mark.slow
 
 
 def pricer_for(project):
-    return ChangePricer(project, SIZER.size(project, DAY, offered_only=True), SIZER.size, DAY)
+    return ChangePricer(project, SIZER.size(project, DAY, depth="offered"), SIZER.size, DAY)
 
 
 def alternatives(project, **options):

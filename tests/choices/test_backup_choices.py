@@ -124,7 +124,7 @@ def test_keeping_the_servers_has_one_price_and_keeps_the_requested_backup():
 @pytest.mark.slow
 def test_a_copy_saves_what_it_cost_after_another_was_added():
     def pricer_of(project):
-        return ChangePricer(project, SIZER.size(project, DAY, offered_only=True), SIZER.size, DAY)
+        return ChangePricer(project, SIZER.size(project, DAY, depth="offered"), SIZER.size, DAY)
 
     before = pricer_of(with_answer(tutorial.after_today(ENGLISH), "workload.growth_percent_per_year", 5))
     offsite = price_tick(OFFSITE_ROW, before)

@@ -19,7 +19,7 @@ RENTED_SPACE = "backup.offsite_copies"
 
 
 def faults_of(project):
-    design = SIZER.size(project, DAY, design_only=True).chosen
+    design = SIZER.size(project, DAY, depth="design").chosen
     return {cause.key for finding in (*design.blockers, *design.warnings) for cause in finding.causes}
 
 

@@ -24,7 +24,7 @@ from wizard.model.values.units import TIB
 @cache
 def offer_of(guests=30, *features, **answers):
     project = deal_of(guests, *features, **answers).project
-    return make_offer(project, SIZER.size(project, DAY, offered_only=True), on=DAY)
+    return make_offer(project, SIZER.size(project, DAY, depth="offered"), on=DAY)
 
 
 def squeezed(text):

@@ -48,7 +48,7 @@ def project_of(*groups, pins=THREE_NODES, workload=None, **fields):
 
 
 def design_of(*groups, **fields):
-    return SIZER.size(project_of(*groups, **fields), DAY, offered_only=True).chosen
+    return SIZER.size(project_of(*groups, **fields), DAY, depth="offered").chosen
 
 
 def gpu_lines(design):

@@ -84,7 +84,7 @@ def test_changing_the_margin_does_not_repeat_the_search(catalogue, rules, monkey
     monkeypatch.setattr(contenders, "_size_contenders", lambda *inputs: searched.append(1) or search(*inputs))
     cheap = with_purchase_prices(catalogue, 7)
     totals = {
-        assess(project_with_offer(margin_percent=str(n)), cheap, rules, DAY, design_only=True).offer_total_net
+        assess(project_with_offer(margin_percent=str(n)), cheap, rules, DAY, depth="design").offer_total_net
         for n in range(9)
     }
     assert len(totals) == 9

@@ -24,7 +24,7 @@ SIZER = bundled_sizer()
 
 
 def full_offer(project):
-    return build_full_offer(project, SIZER.size(project, DAY, offered_only=True), SIZER.size, on=DAY)
+    return build_full_offer(project, SIZER.size(project, DAY, depth="offered"), SIZER.size, on=DAY)
 
 
 @pytest.mark.parametrize(
@@ -86,7 +86,7 @@ def test_new_hardware_lasts_as_long_whether_it_is_compared_or_chosen():
     few_vcpus = LARGE_VMS | {"groups": [LARGE_VMS["groups"][0] | {"vcpus": 2}]}  # so that the memory runs out first
     new = {"workload": few_vcpus, "preferences": {"topology": "cluster-shared"}}
     kept, replaced = (
-        SIZER.size(make_project(**new, existing=existing | {"keep_nodes": keep}), DAY, offered_only=True)
+        SIZER.size(make_project(**new, existing=existing | {"keep_nodes": keep}), DAY, depth="offered")
         for keep in (True, False)
     )
     assert kept.chosen.keeps_servers

@@ -25,7 +25,7 @@ def project_with_hosts(*, keep):
 @pytest.mark.slow
 def test_extras_for_new_hardware_search_no_extension_and_no_saving():
     project = project_with_hosts(keep=False)
-    recommended = SIZER.size(project, DAY, offered_only=True).recommended
+    recommended = SIZER.size(project, DAY, depth="offered").recommended
     with (
         patch.object(verdict, "assess_existing") as extensions,
         patch("wizard.engine.assess.with_saving_hints") as hints,
@@ -37,4 +37,4 @@ def test_extras_for_new_hardware_search_no_extension_and_no_saving():
 @pytest.mark.parametrize("keep", [True, False])
 def test_the_design_is_that_of_the_whole_assessment(keep):
     project = project_with_hosts(keep=keep)
-    assert SIZER.size(project, DAY, design_only=True).chosen == SIZER.size(project, DAY, offered_only=True).chosen
+    assert SIZER.size(project, DAY, depth="design").chosen == SIZER.size(project, DAY, depth="offered").chosen

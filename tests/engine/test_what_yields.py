@@ -28,11 +28,11 @@ def project(vms, *more, workload=(), **fields):
 
 
 def size(vms, *more, **fields):
-    return SIZER.size(project(vms, *more, **fields), DAY, offered_only=True)
+    return SIZER.size(project(vms, *more, **fields), DAY, depth="offered")
 
 
 def price(vms, **fields):
-    return SIZER.size(project(vms, **fields), DAY, design_only=True).chosen.price.total_net
+    return SIZER.size(project(vms, **fields), DAY, depth="design").chosen.price.total_net
 
 
 def san(size, **fields):

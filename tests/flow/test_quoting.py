@@ -17,7 +17,7 @@ from wizard.persistence.projects import read_project
 @pytest.fixture(scope="module")
 def offer():
     project = read_project(Path("tests/data/deals/branch-shop.json"))
-    return make_offer(project, bundled_sizer().size(project, DAY, offered_only=True), on=DAY)
+    return make_offer(project, bundled_sizer().size(project, DAY, depth="offered"), on=DAY)
 
 
 @pytest.mark.slow

@@ -53,9 +53,9 @@ def test_the_configurator_switches_a_single_drive_between_zfs_and_lvm_thin():
     project = project_of("disk")
     sizer = bundled_sizer()
     for value, kind in (("lvm-thin", "single-lvm"), ("zfs", "single-disk")):
-        design = sizer.size(project, DAY, offered_only=True).chosen
+        design = sizer.size(project, DAY, depth="offered").chosen
         project = HardwareEditor(project, design, PinScope.of(design), sizer, DAY).set("single_drive", value).project
-        assert sizer.size(project, DAY, offered_only=True).chosen.storage.kind == kind
+        assert sizer.size(project, DAY, depth="offered").chosen.storage.kind == kind
 
 
 def test_the_qdevice_on_the_storage_system_replaces_the_bought_machine():

@@ -19,7 +19,7 @@ def offer_with(*names, change=lambda data: None):
     data = project_data(names)
     change(data)
     project = Project.model_validate(data)
-    return make_offer(project, SIZER.size(project, DAY, offered_only=True), on=DAY)
+    return make_offer(project, SIZER.size(project, DAY, depth="offered"), on=DAY)
 
 
 def plan_with(*names, change=lambda data: None, overrides=None):

@@ -44,7 +44,7 @@ def sized(tmp_path):
         project = draft_project(
             import_files(write_json_files(tmp_path, resources=rows, **files)), ImportChoices(storage=basis)
         )
-        return bundled_sizer().size(Project.model_validate_json(project.model_dump_json()), DAY, offered_only=True)
+        return bundled_sizer().size(Project.model_validate_json(project.model_dump_json()), DAY, depth="offered")
 
     return size
 

@@ -58,7 +58,7 @@ def edit(project, name, /, **changes):
 
 
 def size(project):
-    return bundled_sizer().size(with_answer(project, "existing.servers", None), DAY, offered_only=True)
+    return bundled_sizer().size(with_answer(project, "existing.servers", None), DAY, depth="offered")
 
 
 def test_each_vm_and_the_choices_survive_saving(project, tmp_path):

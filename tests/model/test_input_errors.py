@@ -80,6 +80,6 @@ def test_callers_still_catch_a_value_error() -> None:
 def test_an_unusable_rule_is_reported_in_german(value, reason) -> None:
     with pytest.raises(InputFault) as raised:
         bundled_sizer().size(
-            change_project(PROJECT, {"rules": {"placement.steps": value}}), date(2026, 11, 22), offered_only=True
+            change_project(PROJECT, {"rules": {"placement.steps": value}}), date(2026, 11, 22), depth="offered"
         )
     assert reason in raised.value.lines_in(GERMAN)[0]

@@ -54,7 +54,7 @@ def check_assessment(assessment):
 def test_the_worked_example():
     pins = {"preferences.drive": "ssd-nvme-ri-7.68tb", "preferences.nodes_per_site": 4}
     assessment = bundled_sizer().size(
-        with_answers(read_project(PROJECTS["vmware-replacement"]), pins), DAY, offered_only=True
+        with_answers(read_project(PROJECTS["vmware-replacement"]), pins), DAY, depth="offered"
     )
     (table,) = sizing_tables(assessment.chosen, assessment)
     assert printed(table) == [
@@ -83,7 +83,7 @@ def test_every_row_follows_from_the_printed_figures(name):
 @pytest.mark.slow
 @pytest.mark.parametrize("feature", FEATURES)
 def test_every_row_follows_with_each_feature(feature):
-    check_assessment(SIZER.size(project_with(feature), DAY, offered_only=True))
+    check_assessment(SIZER.size(project_with(feature), DAY, depth="offered"))
 
 
 def test_a_wrong_figure_is_noticed():

@@ -144,9 +144,7 @@ def test_a_project_without_amounts_or_without_their_currency_needs_no_rate() -> 
 @pytest.mark.slow
 def test_a_deal_that_was_sent_in_euros_stays_in_euros() -> None:
     def offer_with(sizer, project):
-        return make_offer(
-            project, sizer.size(project, DAY, offered_only=True), on=DAY, view="internal", size=sizer.size
-        )
+        return make_offer(project, sizer.size(project, DAY, depth="offered"), on=DAY, view="internal", size=sizer.size)
 
     def delivery(offer):
         return offer.currency, next(line.net for line in offer.lines if str(line.text) == "Delivery")

@@ -23,7 +23,7 @@ AFTER_THE_LIST = date(2027, 2, 15)
 
 
 def offer_on(deal, day, view="internal"):
-    return make_offer(deal.project, deal.sizer.size(deal.project, day, offered_only=True), on=day, view=view)
+    return make_offer(deal.project, deal.sizer.size(deal.project, day, depth="offered"), on=day, view=view)
 
 
 def confirm(deal, day):

@@ -28,7 +28,7 @@ SIZER = bundled_sizer()
 
 
 def build_offer_for(project, sizer=SIZER, **options):
-    return build_full_offer(project, sizer.size(project, DAY, offered_only=True), sizer.size, on=DAY, **options)
+    return build_full_offer(project, sizer.size(project, DAY, depth="offered"), sizer.size, on=DAY, **options)
 
 
 def chapter_anchors(offer):
@@ -87,7 +87,7 @@ def test_price_on_request_blocks_a_binding_offer_until_entered():
 
 
 def test_all_new_offer_includes_the_verdict_on_existing_servers():
-    assessment = SIZER.size(extension_project(), DAY, offered_only=True)
+    assessment = SIZER.size(extension_project(), DAY, depth="offered")
     offer = make_offer(extension_project(), assessment, on=DAY, topology=assessment.recommended)
     assert offer.total_net == assessment.best.design.price.total_net
     assert "so we replace them." in str(offer_document(offer, ENGLISH, edition="annex").blocks)

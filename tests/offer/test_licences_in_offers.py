@@ -31,7 +31,7 @@ def windows_project(**licences):
 
 
 def offer_of(project, sizer=SIZER):
-    return make_offer(project, sizer.size(project, DAY, offered_only=True), on=DAY, size=sizer.size)
+    return make_offer(project, sizer.size(project, DAY, depth="offered"), on=DAY, size=sizer.size)
 
 
 def sent(project):

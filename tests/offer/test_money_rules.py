@@ -85,7 +85,7 @@ def test_another_currency_converts_each_unit_price():
 @pytest.mark.parametrize(("sockets", "years", "expected"), [(1, 3, 1110), (2, 3, 2220), (2, 1, 740)])
 def test_a_subscription_is_paid_for_each_socket_and_year(sockets, years, expected):
     answers = {"preferences.sockets": sockets, "preferences.subscription": "basic", "budget.subscription_years": years}
-    price = SIZER.size(with_answers(small_deal().project, answers), DAY, design_only=True).chosen.price
+    price = SIZER.size(with_answers(small_deal().project, answers), DAY, depth="design").chosen.price
     assert price.total_net - price.once_net == expected
 
 

@@ -64,7 +64,7 @@ def test_the_stored_configuration_gives_the_same_design():
     project = large_project()
     design = offer_for(large_project()).design
     stored = project.model_copy(update={"configuration": design.configuration}).model_dump_json()
-    again = SIZER.size(Project.model_validate_json(stored), DAY, offered_only=True).chosen
+    again = SIZER.size(Project.model_validate_json(stored), DAY, depth="offered").chosen
     assert (again.nodes, again.price, again.backup) == (design.nodes, design.price, design.backup)
 
 
@@ -118,7 +118,7 @@ def test_delivered_off_site_servers_grow_with_the_backups():
     delivered = offer_for(project).design.configuration
     project = with_answer(project, "workload.groups.0.disk", "7 TB")
     existing = project.existing.model_copy(update={"configuration": delivered, "keep_nodes": True})
-    design = SIZER.size(project.model_copy(update={"existing": existing}), DAY, offered_only=True).chosen
+    design = SIZER.size(project.model_copy(update={"existing": existing}), DAY, depth="offered").chosen
     offsite = design.backup.offsite_servers
     before = offer_for(large_project()).design.backup.offsite_servers
     assert design.configuration.backup.offsite.servers.owned

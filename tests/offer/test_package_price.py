@@ -41,7 +41,7 @@ def build_sent_offer(name, *, package):
     project = position_edits.change_terms(
         project, vendor="Haus", markup_percent=Decimal("17.31"), package_price=package
     )
-    offer = build_full_offer(project, SIZER.size(project, DAY, offered_only=True), SIZER.size, on=DAY)
+    offer = build_full_offer(project, SIZER.size(project, DAY, depth="offered"), SIZER.size, on=DAY)
     return make_offer(freeze_revision(project, offer, ENGLISH), offer.assessment, on=DAY)
 
 

@@ -19,7 +19,7 @@ from wizard.project.history import UndoHistory
 
 PROJECT = read_project(Path("tests/data/deals/small-company-ha.json"))
 SIZER = bundled_sizer()
-ASSESSMENT = SIZER.size(PROJECT, DAY, offered_only=True)
+ASSESSMENT = SIZER.size(PROJECT, DAY, depth="offered")
 D = Decimal
 
 
@@ -104,7 +104,7 @@ def test_resizing_keeps_the_edit_and_reports_the_mismatch(tmp_path):
             )
         }
     )
-    resized_offer = build_offer_for(bigger, assessment=SIZER.size(bigger, DAY, offered_only=True))
+    resized_offer = build_offer_for(bigger, assessment=SIZER.size(bigger, DAY, depth="offered"))
     texts = [str(remark.text) for remark in resized_offer.remarks]
     if any(line.key == MEMORY_LINE.key for line in resized_offer.lines):
         assert line_by_key(resized_offer, MEMORY_LINE.key).quantity == 99
@@ -154,7 +154,7 @@ def test_position_kind_determines_whether_it_counts_towards_the_total():
 
 def test_offer_terms_do_not_affect_the_sizing():
     changed = position_edits.change_terms(PROJECT, discount_percent=D(5), vendor="Other")
-    assert SIZER.size(changed, DAY, offered_only=True).fingerprint == ASSESSMENT.fingerprint
+    assert SIZER.size(changed, DAY, depth="offered").fingerprint == ASSESSMENT.fingerprint
 
 
 def test_position_is_inserted_after_the_given_line():
@@ -284,7 +284,7 @@ def test_a_binding_offer_with_stale_or_indicative_prices_is_not_sendable():
     project = position_edits.change_terms(PROJECT, vendor="Haus & Co")
     assert not build_offer_for(position_edits.change_terms(project, mode="binding")).sendable
     assert build_offer_for(project).sendable
-    late = make_offer(project, SIZER.size(project, date(2030, 1, 1), offered_only=True), on=date(2030, 1, 1))
+    late = make_offer(project, SIZER.size(project, date(2030, 1, 1), depth="offered"), on=date(2030, 1, 1))
     assert late.stale
     assert late.sendable, "an indication may be sent"
     assert not any("prices have expired" in str(remark.text) for remark in late.remarks), "they are examples"

@@ -58,13 +58,13 @@ def price_nodes_group(project, sizer, **pricing):
 
 
 def price_each_position(project, sizer, **pricing):
-    for line in make_offer(project, sizer.size(project, DAY, offered_only=True), on=DAY).lines:
+    for line in make_offer(project, sizer.size(project, DAY, depth="offered"), on=DAY).lines:
         project = position_edits.change_position(project, line, **pricing)
     return project
 
 
 def price_one_position(project, sizer, **pricing):
-    line = make_offer(project, sizer.size(project, DAY, offered_only=True), on=DAY).lines[1]
+    line = make_offer(project, sizer.size(project, DAY, depth="offered"), on=DAY).lines[1]
     return position_edits.change_position(project, line, discount_percent=D(3), **pricing)
 
 

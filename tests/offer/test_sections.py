@@ -22,7 +22,7 @@ BOOT = "nodes/boot-m2-480gb"
 
 
 def offer_for(project, on=DAY, view="customer"):
-    return make_offer(project, SIZER.size(project, on, offered_only=True), on=on, size=SIZER.size, view=view)
+    return make_offer(project, SIZER.size(project, on, depth="offered"), on=on, size=SIZER.size, view=view)
 
 
 def sent(project):
@@ -40,7 +40,7 @@ def numbers(offer):
 def with_two_node_types(*features):
     """Return a project in which one node of the first room has another module, and otherwise the same parts."""
     project = project_with("topology pin", *features)
-    configuration = SIZER.size(project, DAY, offered_only=True).chosen.configuration
+    configuration = SIZER.size(project, DAY, depth="offered").chosen.configuration
     cluster, *other_clusters = configuration.clusters
     first, *others = cluster.groups
     more = (first.memory[0].changed(count=first.memory[0].count + 1),)

@@ -23,7 +23,7 @@ ALL = sum(PRICES.values())
 
 
 def offer_for(project, sizer=SIZER, on=DAY, **options):
-    return make_offer(project, sizer.size(project, on, offered_only=True), on=on, size=sizer.size, **options)
+    return make_offer(project, sizer.size(project, on, depth="offered"), on=on, size=sizer.size, **options)
 
 
 def node_estimates(project, sizer=SIZER):

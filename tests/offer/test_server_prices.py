@@ -91,7 +91,7 @@ def test_a_cost_without_a_margin_and_an_old_kept_price_are_not_confirmed():
     for days, is_old in ((30, False), (31, True)):
         later = DAY + timedelta(days=days)
         assert (
-            grid_rows(make_offer(project, sizer.size(project, later, offered_only=True), on=later))[0].is_example
+            grid_rows(make_offer(project, sizer.size(project, later, depth="offered"), on=later))[0].is_example
             == is_old
         )
 

@@ -85,5 +85,5 @@ def test_service_added_by_hand_is_not_sold_twice() -> None:
 
 def test_default_rate_is_converted_to_the_currency_of_the_offer() -> None:
     project = change_terms(project_with(10), currency={"code": "CHF", "rate": "0.9", "date": DAY})
-    offer = make_offer(project, SIZER.size(project, DAY, offered_only=True), on=DAY)
+    offer = make_offer(project, SIZER.size(project, DAY, depth="offered"), on=DAY)
     assert [default_day_rate(offer, saved, SIZER.rulebook) for saved in (None, D(1000))] == [1125, 900]

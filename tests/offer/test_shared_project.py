@@ -141,7 +141,7 @@ def test_no_design_at_the_sellers_cost_reaches_the_customer():
 @pytest.mark.parametrize("show_budget", [True, False])
 def test_the_budget_reaches_the_customer_only_on_request(show_budget):
     project = change_terms(tiny_project("server", budget={"net": 1000}), show_budget=show_budget)
-    assessment = make_offer(project, SIZER.size(project, DAY, offered_only=True), on=DAY).assessment
+    assessment = make_offer(project, SIZER.size(project, DAY, depth="offered"), on=DAY).assessment
     mentions = [
         assessment.budget_net is not None,
         any(topology.verdict is Verdict.OVER_BUDGET for topology in assessment.topologies),

@@ -16,7 +16,7 @@ BOOT = "nodes/boot-m2-480gb"
 
 
 def offer_for(project):
-    return make_offer(project, SIZER.size(project, DAY, offered_only=True), on=DAY)
+    return make_offer(project, SIZER.size(project, DAY, depth="offered"), on=DAY)
 
 
 def shares(project):

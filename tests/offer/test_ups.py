@@ -35,7 +35,7 @@ MODELS = {model.id: model for model in SIZER.catalogue.ups}
 
 
 def offer_of(project, sizer=SIZER):
-    return make_offer(project, sizer.size(project, DAY, offered_only=True), on=DAY)
+    return make_offer(project, sizer.size(project, DAY, depth="offered"), on=DAY)
 
 
 def with_models(*models):

@@ -61,7 +61,7 @@ def test_a_typed_cost_leaves_the_selling_price_of_an_own_list():
     sizer = own_price_sizer(1)
 
     def rows_of(project):
-        return grid_rows(make_offer(project, sizer.size(project, DAY, offered_only=True), on=DAY, view="internal"))
+        return grid_rows(make_offer(project, sizer.size(project, DAY, depth="offered"), on=DAY, view="internal"))
 
     project = with_usual_margin(deal_of(sizer=sizer).project, "20")
     rows = rows_of(project)

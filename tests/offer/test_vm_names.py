@@ -225,7 +225,7 @@ def test_only_the_offers_pages_and_one_sheet_have_the_names(project):
 def test_reopened_pdf_has_only_totals_and_a_pseudonymised_copy_has_pseudonyms(project):
     project = with_answers(project, {"workload.groups": project.workload.groups[1:]})
     offer, reopened, pseudonymised = (
-        make_offer(version, size(version, offered_only=True), on=DAY)
+        make_offer(version, size(version, depth="offered"), on=DAY)
         for version in (project, customer_project(project), pseudonymise_project(project)[0])
     )
     assert vm_counts(offer) == vm_counts(reopened) == vm_counts(pseudonymised)

@@ -63,6 +63,6 @@ def test_an_intact_result_has_no_message():
 
 def test_an_edited_total_is_replaced_by_the_one_that_was_sent():
     project = with_result(result_of(replace(stored_offer(PROJECT), total_net=Decimal(1000)), ()))
-    offer = make_offer(project, bundled_sizer().size(project, SENT.date, offered_only=True), on=SENT.date)
+    offer = make_offer(project, bundled_sizer().size(project, SENT.date, depth="offered"), on=SENT.date)
     assert offer.total_net == SENT.total_net
     assert any("does not match the amounts" in str(remark.text) for remark in offer.remarks)

@@ -139,10 +139,10 @@ def sizer_pricing_only(design, *further):
 @pytest.mark.parametrize("layout", LAYOUTS)
 def test_pricing_exactly_the_items_of_a_quote_keeps_its_hardware(layout, seed):
     project = project_of(layout, seed)
-    quoted = Sizer(BUNDLED, bundled_rulebook()).size(project, DAY, offered_only=True).chosen
+    quoted = Sizer(BUNDLED, bundled_rulebook()).size(project, DAY, depth="offered").chosen
     # A list without any large drive lifts the standard's limit on small ones.
     sizer = sizer_pricing_only(quoted, "ssd-sata-ri-7.68tb")
-    binding = sizer.size(change_terms(project, mode="binding"), DAY, offered_only=True).chosen
+    binding = sizer.size(change_terms(project, mode="binding"), DAY, depth="offered").chosen
     assert quoted.backup is not None
     items = [line for line in quoted.bill if not line.supported_array]  # own prices end that estimate
     assert [line.part for line in binding.bill] == [line.part for line in items]

@@ -68,7 +68,7 @@ def test_a_wrong_ean_of_an_incomplete_part_is_asked_for(tmp_path):
 def test_both_types_of_offer_use_the_same_own_parts(tmp_path):
     sizer = Sizer(imported(tmp_path)[0], bundled_rulebook())
     quote, binding = (
-        sizer.size(partner_project(mode=mode), DAY, offered_only=True).chosen for mode in ("indication", "binding")
+        sizer.size(partner_project(mode=mode), DAY, depth="offered").chosen for mode in ("indication", "binding")
     )
     assert quote.configuration == binding.configuration
     assert {line.group for line in quote.bill if line.price_indicative and not line.is_estimate} == {"subscriptions"}
@@ -86,11 +86,11 @@ def test_a_colleague_gets_the_markup_and_the_parts_with_the_catalogue(tmp_path):
 def test_a_missing_part_that_makes_the_design_dearer_is_named_with_its_saving(tmp_path):
     sizer = Sizer(imported(tmp_path, [row for row in OWN_PARTS if row[0] != "H-18"])[0], bundled_rulebook())
     project = change_terms(partner_project(), mode="binding")
-    offer = make_offer(project, sizer.size(project, DAY, offered_only=True), on=DAY)
+    offer = make_offer(project, sizer.size(project, DAY, depth="offered"), on=DAY)
     gap = find_price_gap(project, offer, sizer.size)
     cheaper = gap.applied_to(project)
     assert (
-        make_offer(cheaper, sizer.size(cheaper, DAY, offered_only=True), on=DAY).total_net
+        make_offer(cheaper, sizer.size(cheaper, DAY, depth="offered"), on=DAY).total_net
         == offer.total_net - gap.saving_net
     )
     assert gap.saving_net > offer.total_net / 50
@@ -114,7 +114,7 @@ def test_a_column_called_article_holds_the_part_numbers(tmp_path):
 
 def test_example_prices_alone_have_no_gap():
     sizer = Sizer(bundled_catalogue(), bundled_rulebook())
-    offer = make_offer(partner_project(), sizer.size(partner_project(), DAY, offered_only=True), on=DAY)
+    offer = make_offer(partner_project(), sizer.size(partner_project(), DAY, depth="offered"), on=DAY)
     assert find_price_gap(partner_project(), offer, sizer.size) is None
 
 

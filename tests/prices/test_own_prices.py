@@ -47,7 +47,7 @@ def partner():
 
 
 def offer_of(project, sizer=EXAMPLES, on=DAY, view="internal"):
-    return make_offer(project, sizer.size(project, on, offered_only=True), on=on, view=view)
+    return make_offer(project, sizer.size(project, on, depth="offered"), on=on, view=view)
 
 
 def blockers(offer, word):
@@ -77,7 +77,7 @@ def test_a_discount_comes_off_the_selling_price_and_replaces_the_one_before():
 def test_a_first_discount_never_raises_the_total(names):
     rng = random.Random(str(names))
     project = project_with(*names)
-    assessment = EXAMPLES.size(project, DAY, offered_only=True)
+    assessment = EXAMPLES.size(project, DAY, depth="offered")
     lines = [line for line in make_offer(project, assessment, on=DAY).lines if line.quoted and line.unit_net]
     for line in rng.sample(lines, min(5, len(lines))):
         listed = change_position(project, line, list_net=line.unit_net * rng.randint(1, 3))

@@ -103,11 +103,11 @@ def test_copy_is_inserted_after_its_part_and_can_be_removed():
 
 def test_an_unavailable_part_is_not_used_in_the_design(tmp_path):
     project = read_project(files.Path("tests/data/deals/branch-shop.json"))
-    assessment = bundled_sizer().size(project, DAY, offered_only=True)
+    assessment = bundled_sizer().size(project, DAY, depth="offered")
     used = next(line.part for line in assessment.best.design.bill if line.part in {cpu.id for cpu in BUNDLED.cpus})
     catalogue = edit_field(BUNDLED, "available", False, used)
     path = CatalogueService().save_edits(catalogue, None).path
-    resized = own_sizer().size(project, DAY, offered_only=True)
+    resized = own_sizer().size(project, DAY, depth="offered")
     assert used not in {line.part for line in resized.best.design.bill}
     assert used in read_catalogue(path).parts, "it keeps its place in the list"
 

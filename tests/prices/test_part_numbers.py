@@ -35,7 +35,7 @@ def binding_example(name="branch-shop"):
 
 
 def build_offer_for(project, catalogue=CATALOGUE):
-    return make_offer(project, Sizer(catalogue, bundled_rulebook()).size(project, DAY, offered_only=True), on=DAY)
+    return make_offer(project, Sizer(catalogue, bundled_rulebook()).size(project, DAY, depth="offered"), on=DAY)
 
 
 def valid_ean(number):

@@ -85,7 +85,7 @@ def test_a_local_builders_components_fit_every_server():
 def sized(rows, maker, guests=30):
     """Return the nodes, the backup servers and the missing prices of a binding offer with one manufacturer."""
     project = with_answers(Project.model_validate(project_data((), guests)), {"preferences.vendor": maker})
-    assessment = sizer_for(rows).size(change_terms(project, mode="binding"), DAY, design_only=True)
+    assessment = sizer_for(rows).size(change_terms(project, mode="binding"), DAY, depth="design")
     design = assessment.chosen
     assert not [finding for finding in design.findings if finding.level == "blocker"]
     assert not list(misfits(design.configuration))

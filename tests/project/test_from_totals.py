@@ -80,7 +80,7 @@ def test_typed_totals_equal_the_demand_before_growth(seed, tmp_path):
         typed = (guests, chance.randint(guests + 2, 9 * guests), memory, chance.randrange(2 * TIB, 30 * TIB, step))
         project = with_totals(project, WorkloadTotals(*typed), ENGLISH)
     saved = read_project(tmp_path / "project.json", project_text(project).encode())
-    demand = SIZER.size(saved, DAY, offered_only=True).demand
+    demand = SIZER.size(saved, DAY, depth="offered").demand
     assert (demand.guests, demand.vcpus, demand.memory_bytes, demand.disk_bytes) == typed
 
 

@@ -116,7 +116,7 @@ def test_a_new_branch_starts_without_ha_and_gets_its_own_vms():
     assert [site_ha(project, site) for site in project.sites] == [True, False]
     assert [site_guest_count(project, site.name) for site in project.sites] == [60, 2]
     assert site_guest_count(with_site_guest_count(project, 1, 3, ENGLISH), "Branch") == 3
-    shop = bundled_sizer().size(project, DAY, offered_only=True).chosen.clusters[1]
+    shop = bundled_sizer().size(project, DAY, depth="offered").chosen.clusters[1]
     assert (shop.count, [nodes.count for nodes in shop.nodes]) == (6, [1])
     assert new_site(project, ENGLISH) == Site(name="Branch 2", role="branch", ha=False)
     with pytest.raises(InputFault, match="number to 1"):
@@ -147,7 +147,7 @@ def test_pseudonyms_keep_the_standby_fields():
 @pytest.mark.slow
 def test_the_configurator_shows_the_main_site_of_a_standby_design():
     project = sites.standby(availability={"site_rpo_minutes": 30})
-    assessment = bundled_sizer().size(project, DAY, offered_only=True)
+    assessment = bundled_sizer().size(project, DAY, depth="offered")
     design = assessment.chosen
     assert PinScope.of(design).cluster == "Main"
     assert design_values(design)["topology"] is design.active_sites[0].topology
@@ -164,7 +164,7 @@ def test_the_configurator_shows_the_main_site_of_a_standby_design():
     ("project", "figure"), [(sites.standby(gbps=0.002), "Mbit/s"), (sites.three_rooms(rtt_ms=40), "40 ms")]
 )
 def test_a_layout_that_does_not_fit_is_explained_in_figures(project, figure):
-    text = describe_layout_problems(project, bundled_sizer().size(project, DAY, offered_only=True))
+    text = describe_layout_problems(project, bundled_sizer().size(project, DAY, depth="offered"))
     assert figure in str(text)
 
 
@@ -172,7 +172,7 @@ def test_a_layout_that_does_not_fit_is_explained_in_figures(project, figure):
 def test_nodes_are_stepped_per_room():
     project = sites.three_rooms()
     sizer = bundled_sizer()
-    design = sizer.size(project, DAY, offered_only=True).chosen
+    design = sizer.size(project, DAY, depth="offered").chosen
     assert design_values(design)["nodes_per_site"] == 1
     (cluster,) = HardwareEditor(project, design, PinScope(), sizer, DAY).step("nodes_per_site", 1).hardware.clusters
     assert [group.count for group in cluster.groups] == [2, 2, 2]

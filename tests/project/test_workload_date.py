@@ -23,22 +23,22 @@ LATER = date(2028, 2, 1)
 
 
 def test_existing_servers_last_until_the_same_date_whenever_one_asks():
-    first, later = (SIZER.size(SERVERS.with_workload_date(DAY), on, offered_only=True) for on in (DAY, LATER))
+    first, later = (SIZER.size(SERVERS.with_workload_date(DAY), on, depth="offered") for on in (DAY, LATER))
     assert (
         later.existing.lasts_until
         == first.existing.lasts_until
-        == SIZER.size(SERVERS, DAY, offered_only=True).existing.lasts_until
+        == SIZER.size(SERVERS, DAY, depth="offered").existing.lasts_until
     )
     assert later.existing.lasting == first.existing.lasting
     assert [way.lasts_until for way in later.existing.ways] == [way.lasts_until for way in first.existing.ways]
-    assert SIZER.size(SERVERS, LATER, offered_only=True).existing.lasts_until > first.existing.lasts_until
+    assert SIZER.size(SERVERS, LATER, depth="offered").existing.lasts_until > first.existing.lasts_until
 
 
 def test_runway_that_has_ended_is_stated_in_the_past():
     dated = SERVERS.with_workload_date(DAY)
-    until = SIZER.size(dated, DAY, offered_only=True).existing.lasts_until
-    assert str(SIZER.size(dated, until, offered_only=True).existing.answer).startswith("Yes, until")
-    assert str(SIZER.size(dated, date(until.year + 1, 1, 1), offered_only=True).existing.answer).startswith("No longer")
+    until = SIZER.size(dated, DAY, depth="offered").existing.lasts_until
+    assert str(SIZER.size(dated, until, depth="offered").existing.answer).startswith("Yes, until")
+    assert str(SIZER.size(dated, date(until.year + 1, 1, 1), depth="offered").existing.answer).startswith("No longer")
     offer = offer_on(PROJECT.with_workload_date(date(2010, 1, 1)), DAY)
     text = " ".join(pdf_text(file_content(offer, "pdf", ENGLISH, paper=Paper("complete"))).split())
     assert "Already exhausted at the planned growth" in text

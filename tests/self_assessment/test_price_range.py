@@ -33,7 +33,7 @@ def sized(**fields):
     groups = [{"count": 12, "vcpus": 4, "memory": "8 GiB", "disk": "100 GiB"}]
     data = {"format": "rackwright-project/1", "workload": {"groups": groups}, "offer": {"self_assessment": True}}
     project = Project.model_validate(data | fields)
-    assessment = SIZER.size(project, DAY, offered_only=True)
+    assessment = SIZER.size(project, DAY, depth="offered")
     return project, assessment, make_offer(project, assessment, on=DAY)
 
 

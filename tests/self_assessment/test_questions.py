@@ -66,7 +66,7 @@ def project_with_unknown_answers() -> Project:
 def offer_remarks(project: Project, sizer: Sizer) -> list[str]:
     """Return the texts of the offer's remarks to the vendor."""
     return [
-        str(remark.text) for remark in make_offer(project, sizer.size(project, DAY, offered_only=True), on=DAY).remarks
+        str(remark.text) for remark in make_offer(project, sizer.size(project, DAY, depth="offered"), on=DAY).remarks
     ]
 
 
@@ -130,7 +130,7 @@ def test_older_file_keeps_its_previously_assumed_value() -> None:
 
 
 def test_all_unknown_answers_give_a_design() -> None:
-    assessment = bundled_sizer().size(project_with_unknown_answers(), DAY, offered_only=True)
+    assessment = bundled_sizer().size(project_with_unknown_answers(), DAY, depth="offered")
     best = assessment.best
     assert best is not None
     assert isinstance(best.design, Design)
@@ -251,7 +251,7 @@ def test_licensed_cores_are_compared_with_the_cores_of_the_design() -> None:
     assert not any("cores" in note for note in offer_remarks(start, sizer))
     licensed = toggle_option(start, licences, licences.option_by_id("windows"), selected=True)
     assert is_applicable(cores, licensed)
-    best = sizer.size(licensed, DAY, offered_only=True).best
+    best = sizer.size(licensed, DAY, depth="offered").best
     assert best is not None
     assert best.design is not None
     core_count = sum(nodes.count * nodes.cores for nodes in best.design.nodes if nodes.role == "compute")

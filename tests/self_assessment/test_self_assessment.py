@@ -50,7 +50,7 @@ TWELVE = with_answers(
 
 
 def choices_for(project: Project) -> SelectableResult:
-    assessment = SIZER.size(project, DAY, offered_only=True)
+    assessment = SIZER.size(project, DAY, depth="offered")
     return assess_choices(project, assessment, make_offer(project, assessment, on=DAY), SIZER.size)
 
 
@@ -58,7 +58,7 @@ def check_selecting_gives_the_shown_price(selectable: SelectableResult) -> None:
     result = selectable.result
     for entry in (*result.choices, *result.concessions, *result.backups):
         project = selectable.projects[entry.key]
-        assessment = SIZER.size(project, DAY, offered_only=True)
+        assessment = SIZER.size(project, DAY, depth="offered")
         assert estimate_price(assessment).total_net == entry.estimate.total_net, entry.key
         if entry not in result.backups:
             assert make_offer(project, assessment, on=DAY).price_estimate == entry.estimate, entry.key
@@ -119,7 +119,7 @@ def test_the_choices_stay_the_same_whichever_is_selected() -> None:
 def test_a_low_budget_gets_the_relaxations_of_expert_mode_on_paper_too() -> None:
     project = with_answers(TWELVE, {"budget.net": 25_000})
     selectable = choices_for(project)
-    assessment = SIZER.size(project, DAY, offered_only=True)
+    assessment = SIZER.size(project, DAY, depth="offered")
     result = selectable.result
     assert [choice.estimate.fits for choice in result.choices] == [True, False, False]
     assert result.selected.key == "lossless", "a budget that cannot be met lowers nothing"
@@ -139,9 +139,7 @@ def test_a_low_budget_gets_the_relaxations_of_expert_mode_on_paper_too() -> None
 
 @pytest.mark.slow
 def test_the_users_own_hardware_is_shown_as_it_is() -> None:
-    small = SIZER.size(
-        with_answers(TWELVE, {"workload.groups.0.count": 2}), DAY, offered_only=True
-    ).chosen.configuration
+    small = SIZER.size(with_answers(TWELVE, {"workload.groups.0.count": 2}), DAY, depth="offered").chosen.configuration
     selectable = choices_for(with_answers(TWELVE, {"configuration": small, "workload.groups.0.count": 30}))
     own, automatic = selectable.result.choices
     assert (own is selectable.result.selected, str(own.title)) == (True, "Your own design")
@@ -153,7 +151,7 @@ def test_the_users_own_hardware_is_shown_as_it_is() -> None:
 @pytest.mark.slow
 def test_a_sent_revision_is_the_selected_choice_at_its_sent_price() -> None:
     project = with_answers(TWELVE, {"offer.vendor": "Example Systems", "offer.discount_percent": 8})
-    offer = make_offer(project, SIZER.size(project, DAY, offered_only=True), on=DAY)
+    offer = make_offer(project, SIZER.size(project, DAY, depth="offered"), on=DAY)
     selectable = choices_for(freeze_revision(project, offer, ENGLISH))
     assert selectable.result.selected.estimate.total_net == offer.total_net
     assert len(selectable.result.choices) > 1
@@ -162,7 +160,7 @@ def test_a_sent_revision_is_the_selected_choice_at_its_sent_price() -> None:
 
 @pytest.mark.slow
 def test_a_binding_offer_gets_no_choice_that_it_cannot_price() -> None:
-    hardware = SIZER.size(TWELVE, DAY, offered_only=True).chosen.configuration
+    hardware = SIZER.size(TWELVE, DAY, depth="offered").chosen.configuration
     selectable = choices_for(with_answers(TWELVE, {"configuration": hardware, "offer.mode": "binding"}))
     check_selecting_gives_the_shown_price(selectable)
 
@@ -215,7 +213,7 @@ def test_consequences_state_whether_a_backup_survives_a_fire(safety: str, line: 
     for name, option in (("safety", safety), ("line", line)):
         question = next(candidate for candidate in load_questionnaire().questions if candidate.id == name)
         project = answer_question(project, question, question.option_by_id(option))
-    best = bundled_sizer().size(project, DAY, offered_only=True).best
+    best = bundled_sizer().size(project, DAY, depth="offered").best
     assert best is not None
     assert best.design is not None
     assert said in str(plain_backup(best.design).fire)
@@ -370,4 +368,4 @@ def test_a_choice_says_that_the_budget_has_dropped_its_backup_copy() -> None:
 def test_a_standby_site_gets_the_better_method_at_the_same_price() -> None:
     eight = with_answers(with_totals(new_project(), WorkloadTotals(8), ENGLISH), {"availability.ha": False})
     single = with_main_layout(eight, "standby", ENGLISH)
-    assert SIZER.size(single, DAY, offered_only=True).chosen.standby.method == "zsync"
+    assert SIZER.size(single, DAY, depth="offered").chosen.standby.method == "zsync"

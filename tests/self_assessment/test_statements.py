@@ -49,7 +49,7 @@ def cases():
 
 
 def sized(project):
-    return SIZER.size(project, DAY, design_only=True)
+    return SIZER.size(project, DAY, depth="design")
 
 
 def answered(size, layout, percent):
@@ -71,7 +71,7 @@ def rank(choice):
 @pytest.mark.parametrize(("size", "layout", "percent"), cases())
 def test_the_statements_agree_with_the_figures(size, layout, percent):
     project = answered(size, layout, percent)
-    project, assessment = with_hourly_backups(project, SIZER.size(project, DAY, offered_only=True), SIZER.size, DAY)
+    project, assessment = with_hourly_backups(project, SIZER.size(project, DAY, depth="offered"), SIZER.size, DAY)
     selectable = assess_choices(project, assessment, make_offer(project, assessment, on=DAY), SIZER.size)
     check_order(selectable.result)
     check_budget_bar(selectable)

@@ -29,7 +29,7 @@ MAX_WORK_SHARE = 0.15
 def long_offer() -> Offer:
     """Return an offer of about fifty pages."""
     project = read_project(Path("tests/data/deals/fleet.json"))
-    return make_offer(project, bundled_sizer().size(project, DAY, offered_only=True), on=DAY)
+    return make_offer(project, bundled_sizer().size(project, DAY, depth="offered"), on=DAY)
 
 
 class ExportCancelledError(Exception):

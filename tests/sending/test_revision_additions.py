@@ -17,7 +17,7 @@ SQL = {"name": "SQL", "count": 6, "vcpus": 8, "memory": "48 GiB", "disk": "500 G
 
 
 def full_offer(project):
-    return build_full_offer(project, SIZER.size(project, DAY, offered_only=True), SIZER.size, on=DAY, view="internal")
+    return build_full_offer(project, SIZER.size(project, DAY, depth="offered"), SIZER.size, on=DAY, view="internal")
 
 
 @pytest.mark.slow

@@ -25,7 +25,7 @@ from wizard.sending.revisions import (
 
 
 def build_internal_offer(project):
-    return make_offer(project, SIZER.size(project, DAY, offered_only=True), on=DAY, view="internal")
+    return make_offer(project, SIZER.size(project, DAY, depth="offered"), on=DAY, view="internal")
 
 
 @pytest.fixture(scope="module")
@@ -74,7 +74,7 @@ def test_position_numbers_are_stable_and_dropped_lines_stay_visible(sent):
 @pytest.mark.slow
 def test_offer_lists_changes_only_if_it_differs_from_the_last_revision(sent):
     def change_summary(project):
-        offer = build_full_offer(project, SIZER.size(project, DAY, offered_only=True), SIZER.size, on=DAY)
+        offer = build_full_offer(project, SIZER.size(project, DAY, depth="offered"), SIZER.size, on=DAY)
         return offer.changes_since, len(offer.changes)
 
     assert change_summary(PROJECT) == change_summary(sent) == ("", 0)

@@ -207,7 +207,7 @@ def test_next_revision_keeps_the_hardware_until_it_is_sized_again():
     sent = project.revisions[0]
 
     def next_offer(changed):
-        offer = build_full_offer(changed, sizer.size(changed, LATER, offered_only=True), sizer.size, on=LATER)
+        offer = build_full_offer(changed, sizer.size(changed, LATER, depth="offered"), sizer.size, on=LATER)
         assert offer.revision == "B"
         assert sum(change.net for change in offer.changes) == offer.total_net - sent.total_net
         return offer, {str(change.effect) for change in offer.changes}

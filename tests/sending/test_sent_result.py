@@ -79,10 +79,10 @@ def test_no_rule_changes_a_figure_or_a_sentence(layout, seed, monkeypatch):
 def test_repricing_and_discounts_change_no_item(layout, seed):
     project, original = sent(layout, seed)
     repriced = with_next_revision(project, "same-hardware")
-    same_prices = make_offer(repriced, SIZER.size(repriced, LATER, offered_only=True), on=LATER)
+    same_prices = make_offer(repriced, SIZER.size(repriced, LATER, depth="offered"), on=LATER)
     assert (items_of(same_prices), same_prices.total_net) == (items_of(original), original.total_net)
     for changed in (repriced, change_terms(project, discount_percent=Decimal(3))):
-        offer = make_offer(changed, with_other_prices(seed).size(changed, LATER, offered_only=True), on=LATER)
+        offer = make_offer(changed, with_other_prices(seed).size(changed, LATER, depth="offered"), on=LATER)
         assert (str(offer.revision_label), items_of(offer)) == ("Rev. B, draft", items_of(original))
 
 

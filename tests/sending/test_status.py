@@ -49,7 +49,7 @@ def test_offer_state_follows_sending_outcome_and_expiry() -> None:
 
 @pytest.mark.slow
 def test_sent_revision_keeps_its_particulars_and_the_next_gets_new_ones() -> None:
-    assessment = SIZER.size(DRAFT, DAY, offered_only=True)
+    assessment = SIZER.size(DRAFT, DAY, depth="offered")
     new_particulars = Particulars(payment="in advance", warranty="none")
     first = make_offer(DRAFT, assessment, on=DAY, usual=Particulars(vendor="Other", payment="14 days"))
     sent = Project.model_validate_json(project_text(freeze_revision(DRAFT, first, ENGLISH)))

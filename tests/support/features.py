@@ -94,7 +94,7 @@ def _delivered(data):
     """The customer has what was offered for the main site alone, with more VMs."""
     alone = project_data(["rooms"] if data["availability"].get("survive_site_loss") else [], 36)
     alone["preferences"]["topology"] = "stretch-ceph" if len(alone["sites"]) > 1 else "hci-ceph"
-    configuration = SIZER.size(Project.model_validate(alone), DAY, offered_only=True).chosen.configuration
+    configuration = SIZER.size(Project.model_validate(alone), DAY, depth="offered").chosen.configuration
     data["existing"] |= {"configuration": configuration, "keep_nodes": True}
 
 

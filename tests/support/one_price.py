@@ -14,7 +14,7 @@ def check_one_price(selectable, partner):
     shown = {option.key: option.estimate.total_net for option in options}
     for key, total in shown.items():
         clicked = partner.edited(selectable.projects[key], is_plain=True)
-        assert SIZER.size(clicked, DAY, design_only=True).offer_total_net == total, key
+        assert SIZER.size(clicked, DAY, depth="design").offer_total_net == total, key
 
     pricer = partner.pricer
     for level, card in price_failure_levels(pricer).cards.items():

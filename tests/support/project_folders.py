@@ -22,7 +22,7 @@ SENT_ON = date(2026, 10, 1)
 def sent_project() -> Project:
     project = change_terms(read_project(Path("tests/data/deals/small-company-ha.json")), vendor="Example IT")
     return freeze_revision(
-        project, make_offer(project, bundled_sizer().size(project, SENT_ON, offered_only=True), on=SENT_ON), ENGLISH
+        project, make_offer(project, bundled_sizer().size(project, SENT_ON, depth="offered"), on=SENT_ON), ENGLISH
     )
 
 

@@ -46,7 +46,7 @@ def stored_state(project):
     from wizard.tender.answering.answers import apply_bidder_answers
     from wizard.tender.answering.confirmation import design_digest
 
-    offer = make_offer(project, bundled_sizer().size(project, DAY, offered_only=True), on=DAY, view="internal")
+    offer = make_offer(project, bundled_sizer().size(project, DAY, depth="offered"), on=DAY, view="internal")
     # A warning of an earlier release may be advice today.
     causes = [cause for finding in offer.sized.findings for cause in finding.causes]
     causes = [cause for cause in causes if cause.level == "warning" or acceptance_reason(project.offer, cause)]

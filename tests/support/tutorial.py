@@ -99,7 +99,7 @@ def with_further_answers(project, sizer):
     project = with_answers(project, {"workload.growth_percent_per_year": 5})
     for row in (OFFSITE_ROW, OFFLINE_ROW):
         project = price_tick(
-            row, ChangePricer(project, sizer.size(project, DAY, offered_only=True), sizer.size, DAY)
+            row, ChangePricer(project, sizer.size(project, DAY, depth="offered"), sizer.size, DAY)
         ).project
     return project
 
@@ -115,7 +115,7 @@ def load_prices(folder, *options):
 def completed(project, sizer, language):
     """Return the project that step 6 sends."""
     days = estimate_service_days(
-        project, sizer.size(project, DAY, offered_only=True).chosen.configuration, sizer.rulebook
+        project, sizer.size(project, DAY, depth="offered").chosen.configuration, sizer.rulebook
     )
     project = propose_services(project, days, Decimal(1250), language).project
     customer, vendor = COMPANIES[language.code]

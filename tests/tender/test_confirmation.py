@@ -32,7 +32,7 @@ RELEASED = Path(__file__).parents[1] / "data" / "releases" / "029217c1" / "sent.
 
 
 def is_unconfirmed(project: Project, sizer: Sizer | None = None) -> bool:
-    offer = make_offer(project, (sizer or bundled_sizer()).size(project, DAY, offered_only=True), on=DAY)
+    offer = make_offer(project, (sizer or bundled_sizer()).size(project, DAY, depth="offered"), on=DAY)
     return any(
         "answered requirement 1." in str(text) for text in check_answers(answer_requirements(LIST, offer, project))
     )

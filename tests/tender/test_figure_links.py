@@ -20,7 +20,7 @@ from wizard.tender.answering.figure_links import figure_name
 from wizard.tender.buyer_files.csv_writer import fill_csv
 from wizard.tender.service import TenderService
 
-PROOFS = collect_proofs(make_offer(PROJECT, SIZER.size(PROJECT, DAY, design_only=True), on=DAY))
+PROOFS = collect_proofs(make_offer(PROJECT, SIZER.size(PROJECT, DAY, depth="design"), on=DAY))
 MEMORY = next(proof for proof in PROOFS if proof.subject == "memory")
 ROW = Requirement(2, "1", "Frobnicated memory of at least 128 GB in each host", "exclusion")
 LINKED = change_bidder_answer(PROJECT, ROW, link=link_to(MEMORY, "at least", 128 * GIB), comment="Plenty")

@@ -22,13 +22,13 @@ def renamed(part):
 
 
 def proven(project, sizer):
-    proofs = collect_proofs(make_offer(project, sizer.size(project, DAY, offered_only=True), on=DAY))
+    proofs = collect_proofs(make_offer(project, sizer.size(project, DAY, depth="offered"), on=DAY))
     return [(proof.subject, proof.amount, proof.kinds) for proof in proofs]
 
 
 def test_other_product_names_prove_the_same():
     project = with_answers(project_with("topology pin"), {"backup.tape": True, "workload.groups.0.count": 200})
-    hardware = SIZER.size(project, DAY, offered_only=True).chosen.configuration
+    hardware = SIZER.size(project, DAY, depth="offered").chosen.configuration
     hardware = map_components(hardware, lambda component: component.changed(part=renamed(component.part)))
     groups = {name: tuple(map(renamed, parts)) for name, parts in SIZER.catalogue.groups.items()}
     sizer = replace(SIZER, catalogue=SIZER.catalogue.replaced(groups))
@@ -47,7 +47,7 @@ def test_other_product_names_prove_the_same():
     ],
 )
 def test_memory_is_proven_by_its_type(kind, name, features):
-    group = SIZER.size(project_with(), DAY, offered_only=True).chosen.configuration.clusters[0].groups[0]
+    group = SIZER.size(project_with(), DAY, depth="offered").chosen.configuration.clusters[0].groups[0]
     (modules,) = group.memory
     modules = modules.changed(part=modules.part.model_copy(update={"type": kind, "name": name}))
     assert memory_features([group.changed(memory=(modules,))]) == features.split()

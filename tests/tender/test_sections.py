@@ -199,7 +199,7 @@ def test_the_measured_list_has_no_untrue_verdict(tmp_path: Path) -> None:
     pins |= {"platform": "as-1115sv", "new_switches": True, "backup_platform": "backup-2u-12lff"}
     changes = {f"preferences.{name}": value for name, value in pins.items()}
     project = change_terms(with_answers(PROJECT, changes | {"backup.keep": None}), warranty="3 years on site")
-    offer = make_offer(project, bundled_sizer().size(project, DAY, offered_only=True), on=DAY)
+    offer = make_offer(project, bundled_sizer().size(project, DAY, depth="offered"), on=DAY)
     labels = [label for label, number, _ in rows if number]
     machines = {text: label for label, _, text in rows}
 

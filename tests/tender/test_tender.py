@@ -67,7 +67,7 @@ def test_requirements_are_read_verbatim(buyers):
 )
 def test_asynchronous_replication_does_not_prove_lossless_failover(example, status, text):
     project = read_project(Path(f"tests/data/deals/{example}.json"))
-    offer = build_full_offer(project, SIZER.size(project, DAY, offered_only=True), SIZER.size, on=DAY)
+    offer = build_full_offer(project, SIZER.size(project, DAY, depth="offered"), SIZER.size, on=DAY)
     assert propose_answer(Requirement(1, "1", text, "exclusion"), collect_proofs(offer)).status == status
 
 

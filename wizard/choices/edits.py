@@ -131,7 +131,7 @@ def with_own_concessions(project: Project, size: SizeFunction, on: date) -> Proj
     if not lacks_concessions(project):
         return project
     try:
-        return with_shown_concessions(project, size(project, on, offered_only=True))
+        return with_shown_concessions(project, size(project, on, depth="offered"))
     except InputFault:  # A later edit may be the one that corrects this.
         return project
 

@@ -60,7 +60,7 @@ def _compared_with_standard(change: PricedChange, pricer: ChangePricer) -> Price
     """Return a change whose held trade-offs can be named precisely, such as “3 nodes instead of 4”."""
     if change.project is pricer.project or not holds_concessions(change.project):
         return change
-    return replace(change, assessment=pricer.size(change.project, pricer.on, offered_only=True))
+    return replace(change, assessment=pricer.size(change.project, pricer.on, depth="offered"))
 
 
 def _describe_new_design(change: PricedChange, before: Assessment) -> Iterator[Text]:

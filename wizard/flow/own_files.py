@@ -21,9 +21,16 @@ from wizard.persistence.home import has_damaged_settings, read_text_setting, set
 from wizard.persistence.versions import StoredVersion, file_version
 
 if TYPE_CHECKING:
+    from collections.abc import Container
+    from datetime import date
+
+    from wizard.engine.hardware_changes.additions import Addition
     from wizard.flow.export_options import Order
     from wizard.flow.sizing import Sizer
     from wizard.model.inputs.brand import Brand
+    from wizard.model.inputs.project import Project
+    from wizard.model.results.assessment import Assessment
+    from wizard.model.results.change_pricing import Depth
 
 _Content = TypeVar("_Content")
 _DAMAGED_SETTINGS = Text("Your settings could not be read: {path}")
@@ -177,6 +184,21 @@ class OwnFiles:
         from wizard.flow.sizing import bundled_sizer  # slow to import
 
         return bundled_sizer(path).with_usual_terms(self.vendor_details)
+
+    def size(
+        self,
+        project: Project,
+        on: date,
+        /,
+        *,
+        depth: Depth = "complete",
+        fit_budget: bool = False,
+        adding: Addition | None = None,
+        admitted: Container[str] = (),
+    ) -> Assessment:
+        """Size a project with the catalogue as it is now; see :meth:`checked_sizer`."""
+        sizer = self.checked_sizer()
+        return sizer.size(project, on, depth=depth, fit_budget=fit_budget, adding=adding, admitted=admitted)
 
     def checked_sizer(self) -> Sizer:
         """Return the sizer for a project's price. A missing catalogue gives the example prices, for drafts only.

@@ -36,7 +36,7 @@ def changes_scope(before: Project, edited: Project) -> bool:
 def with_shown_concessions(project: Project, assessment: Assessment) -> Project:
     """Return the project with the trade-offs of its assessment, if it lacks them.
 
-    The assessment must include the recommendation, which ``design_only`` leaves out beside kept hardware.
+    The assessment must include the recommendation, which the depth ``design`` leaves out beside kept hardware.
     """
     if project.budget.net is None:
         return project

@@ -56,7 +56,7 @@ def with_fitting_manufacturer(
         return project, assessment
     with_any = with_answers(project, {"preferences.vendor": None})
     with suppress(InputFault):
-        other = size(with_any, on, offered_only=True)
+        other = size(with_any, on, depth="offered")
         if feasible_design(other) is not None:
             return with_any, other
     return project, assessment

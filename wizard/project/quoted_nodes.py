@@ -37,7 +37,7 @@ def offer_quoted_nodes(
     InputFault
         If the servers cannot form the topology.
     """
-    before = size(project, context.on, design_only=True).chosen if project.can_be_sized else None
+    before = size(project, context.on, depth="design").chosen if project.can_be_sized else None
     relaxed = NOTHING_LOWERED if before is None else relaxed_rules(before)
     edit = _main_cluster(before, servers, context)
     nodes, switches = cluster_parts(edit.cluster.key)
@@ -46,7 +46,7 @@ def offer_quoted_nodes(
     def offer_as(topology: Topology) -> QuotedProject:
         hardware = with_quoted_nodes(edit, servers, topology, keeps_switches=keeps_switches).configuration
         quoted = with_kept_hardware(project, hardware, relaxed, [nodes])
-        design = size(quoted, context.on, design_only=True).chosen
+        design = size(quoted, context.on, depth="design").chosen
         assert design is not None  # fixed servers are always evaluated
         return QuotedProject(quoted, design)
 

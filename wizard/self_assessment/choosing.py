@@ -22,7 +22,7 @@ def price_choice(key: str, pricer: ChangePricer) -> PricedChange:
     InputFault
         If the project has no such choice.
     """
-    assessment = pricer.size(pricer.project, pricer.on, offered_only=True)
+    assessment = pricer.size(pricer.project, pricer.on, depth="offered")
     offer = make_offer(pricer.project, assessment, on=pricer.on)
     for stage in assess_in_stages(replace(pricer, assessment=assessment), offer):
         project = pricer.project if key == stage.result.selected.key else stage.projects.get(key)

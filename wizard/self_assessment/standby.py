@@ -29,7 +29,7 @@ def with_hourly_backups(
         return project, assessment
     hourly = with_answer(project, SITE_RPO_PATH, STANDBY_RPO_MINUTES["hourly"])
     with suppress(InputFault):
-        other = size(hourly, on, offered_only=True)
+        other = size(hourly, on, depth="offered")
         if _costs_no_more(other, assessment):
             return hourly, other
     return project, assessment

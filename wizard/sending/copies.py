@@ -128,7 +128,7 @@ def copy_offer(project: Project, language: Language, choice: CopyChoice, size: S
     needs_hardware = bool(project.revisions) if choice.same_customer else choice.design
     if needs_hardware:
         with suppress(InputFault):  # a project that cannot be sized has no hardware to keep
-            project = keeping_design(project, size(project, on, offered_only=True))
+            project = keeping_design(project, size(project, on, depth="offered"))
     project = project.model_copy(update={"catalogue_currency": entered_currency(project)})
     if choice.same_customer:
         return _copy_for_same_customer(project)

@@ -27,7 +27,7 @@ def calculate(*hardware):
 
 
 def project_design(result):
-    return SIZER.size(with_answers(new_project(), result.answers), DAY, offered_only=True).chosen
+    return SIZER.size(with_answers(new_project(), result.answers), DAY, depth="offered").chosen
 
 
 @pytest.mark.parametrize(

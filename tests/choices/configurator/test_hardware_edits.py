@@ -64,7 +64,7 @@ def four_nodes():
 
 
 def offer_of(project, **options):
-    return make_offer(project, SIZER.size(project, DAY, offered_only=not options), on=DAY, **options)
+    return make_offer(project, SIZER.size(project, DAY, depth="complete" if options else "offered"), on=DAY, **options)
 
 
 def line_of(offer, kind):

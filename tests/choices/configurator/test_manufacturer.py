@@ -52,7 +52,7 @@ def test_a_manufacturer_alone_describes_no_hardware():
     with pytest.raises(InputFault, match="no VMs"):
         SIZER.size(project, DAY)
     backup_only = with_answers(project, {"preferences.backup_platform": "r760xd2"})
-    assert not SIZER.size(backup_only, DAY, design_only=True).chosen.has_nodes
+    assert not SIZER.size(backup_only, DAY, depth="design").chosen.has_nodes
 
 
 def test_servers_priced_as_a_whole_stay_until_they_are_released():

@@ -18,7 +18,7 @@ PROJECT = project_with("branch", "branches", "standby")
 
 
 def chosen(project):
-    return SIZER.size(project, DAY, offered_only=True).chosen
+    return SIZER.size(project, DAY, depth="offered").chosen
 
 
 def values_by_site(design, pin):

@@ -86,7 +86,7 @@ def test_a_datastore_without_vms_is_left_out_and_named():
 def test_an_array_serves_every_cluster_that_mounts_it():
     project = with_proposed_ways(shared_san(60), SIZER.size, DAY)
     assert [cluster.way for cluster in planned_clusters(project)] == ["keep", "keep"]
-    clusters = [cluster.design for cluster in SIZER.size(project, DAY, design_only=True).chosen.clusters]
+    clusters = [cluster.design for cluster in SIZER.size(project, DAY, depth="design").chosen.clusters]
     assert all(cluster.storage.existing for cluster in clusters)
     assert sum(cluster.storage.nominal_bytes for cluster in clusters) <= 60 * TIB
     assert all("its own LUN or export" in str([str(found.text) for found in cluster.findings]) for cluster in clusters)
@@ -103,11 +103,11 @@ def test_the_data_of_all_clusters_must_fit_together():
     only_one = Datastore(kind="shared", capacity=disks(main) + disks(dmz) // 2, other_clusters=("DMZ",))
     tight = with_answers(tight, {"existing.datastores": (only_one,), "workload.growth_percent_per_year": 0})
     kept = with_ways(tight, {main.place: "new-servers", dmz.place: "new-servers"})
-    imported = SIZER.size(kept, DAY, design_only=True).chosen
+    imported = SIZER.size(kept, DAY, depth="design").chosen
     assert all(cluster.design.storage.existing for cluster in imported.clusters)
     assert imported.array_expansion_bytes >= disks(dmz) // 2
     typed = with_answers(kept, {f"existing.storage.{row}.imported_size": None for row in range(2)})
-    design = SIZER.size(typed, DAY, design_only=True).chosen
+    design = SIZER.size(typed, DAY, depth="design").chosen
     assert [cluster.design.storage.existing for cluster in design.clusters] == [True, False]
 
 
@@ -169,7 +169,7 @@ def test_the_offer_excludes_what_an_imported_array_lacks_but_a_typed_size_is_a_l
     assert offer.design.array_expansion_bytes == 2 * TIB
     assert not any(" free, " in str(finding.text) for finding in offer.design.findings)
     typed = with_answers(project, {"existing.storage.0.usable": 13 * TIB})
-    assert not SIZER.size(typed, DAY, design_only=True).chosen.uses_owned_storage
+    assert not SIZER.size(typed, DAY, depth="design").chosen.uses_owned_storage
 
 
 @pytest.mark.slow

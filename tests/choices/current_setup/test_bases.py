@@ -91,7 +91,7 @@ def test_typed_hosts_size_the_vms_of_their_own_site():
     }
     project = with_basis(with_answers(Project(format="rackwright-project/1"), answers), ENGLISH, "measured")
     needed = {
-        one.site: one.design.compute.cores_needed for one in SIZER.size(project, DAY, offered_only=True).chosen.clusters
+        one.site: one.design.compute.cores_needed for one in SIZER.size(project, DAY, depth="offered").chosen.clusters
     }
     assert needed == {"Works": 20, "Shop": 16}
 
@@ -132,7 +132,7 @@ def test_as_used_keeps_the_floors_and_carries_the_measured_load(seed):
         "preferences.standard": "economy",
         "preferences.cpu": rng.choice((None, "epyc-8534p")),
     }
-    design = SIZER.size(with_answers(project, pins), DAY, offered_only=True).chosen
+    design = SIZER.size(with_answers(project, pins), DAY, depth="offered").chosen
     (nodes,) = design.configuration.clusters[0].groups
     vcpus = sum(guest.vcpus for guest in guests)
     left = (nodes.count - 1) * nodes.cores
@@ -148,7 +148,7 @@ def test_as_used_keeps_the_floors_and_carries_the_measured_load(seed):
 @pytest.mark.slow
 def test_the_verdict_names_what_decides_it():
     def verdict(project):
-        existing = SIZER.size(project, DAY, offered_only=True).existing
+        existing = SIZER.size(project, DAY, depth="offered").existing
         return f"{words(existing.answer)}. {words(existing.because)}"
 
     assert "because 14 powered-off VMs count as running" in verdict(draft_project(example_estate()))
@@ -161,13 +161,13 @@ def test_the_verdict_names_what_decides_it():
 @pytest.mark.slow
 def test_the_exploration_prices_both_bases():
     project = example()
-    assessment = SIZER.size(project, DAY, offered_only=True)
+    assessment = SIZER.size(project, DAY, depth="offered")
     project = with_answers(project, {"existing.servers": ()})
-    allocated, used = with_exploration(project, SIZER.size(project, DAY, offered_only=True), SIZER).exploration.bases
+    allocated, used = with_exploration(project, SIZER.size(project, DAY, depth="offered"), SIZER).exploration.bases
     assert allocated.figures.total_net == assessment.chosen.price.total_net
     assert (
         used.figures.total_net
-        == SIZER.size(with_basis(project, ENGLISH, "measured"), DAY, offered_only=True).chosen.price.total_net
+        == SIZER.size(with_basis(project, ENGLISH, "measured"), DAY, depth="offered").chosen.price.total_net
     )
     assert used.figures.total_net < allocated.figures.total_net
 

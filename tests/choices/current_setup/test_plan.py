@@ -71,7 +71,7 @@ def ways(project):
 
 
 def changes(project):
-    design = SIZER.size(project, DAY, design_only=True).chosen
+    design = SIZER.size(project, DAY, depth="design").chosen
     return [str(text) for text in plan_changes(current_clusters(project), design).describe()]
 
 
@@ -148,7 +148,7 @@ def test_a_datastore_is_owned_storage_only_while_it_is_kept():
 def test_a_typed_array_outlasts_the_choice_of_new_hardware():
     array = ExternalStorage(kind="nfs", usable=40 * TIB, redundant=True)
     project = with_way(with_answers(single(2024), {"existing.storage": (array,)}), MAIN_PLACE, "new")
-    assert not SIZER.size(project, DAY, design_only=True).chosen.storage.existing
+    assert not SIZER.size(project, DAY, depth="design").chosen.storage.existing
     assert with_way(project, MAIN_PLACE, "new-servers").existing.storage == (array,)
 
 
@@ -182,7 +182,7 @@ def test_each_way_includes_backup_and_a_cheaper_one_is_named(offsite):
     prices = [price_way(project, cluster, way, SIZER.size, DAY) for way in cluster.ways]
     assert prices[0].total_net < prices[1].total_net < prices[2].total_net
     assert all(price.design.backup for price in prices)
-    [hint] = find_cheaper_ways(project, SIZER.size(project, DAY, offered_only=True), SIZER.size, DAY)
+    [hint] = find_cheaper_ways(project, SIZER.size(project, DAY, depth="offered"), SIZER.size, DAY)
     assert "“Keep servers and array” would cost" in str(hint.title)
     kept = hint.apply(project)
     assert with_flags(project, set_flags(project, kept)) == kept
@@ -191,7 +191,7 @@ def test_each_way_includes_backup_and_a_cheaper_one_is_named(offsite):
 @pytest.mark.slow
 def test_clusters_can_go_different_ways():
     project = with_way(planned(), Place(None, "DMZ"), "keep")
-    design = SIZER.size(project, DAY, offered_only=True).chosen
+    design = SIZER.size(project, DAY, depth="offered").chosen
     assert [one.key for one in design.clusters if one.design.keeps_servers] == ["HQ / DMZ"]
 
 
@@ -267,7 +267,7 @@ def test_a_gap_in_the_price_list_does_not_discard_the_kept_array():
     example_adapters = [SIZER.catalogue.parts[one.id] if one.ports.connector == "FC" else one for one in own.adapters]
     sizer = replace(SIZER, catalogue=own.model_copy(update={"adapters": tuple(example_adapters)}))
     project = with_answers(single(2021), {"existing.storage": (ExternalStorage(kind="fc", usable=40 * TIB),)})
-    assessment = sizer.size(project, DAY, offered_only=True)
+    assessment = sizer.size(project, DAY, depth="offered")
     assert (assessment.chosen.storage.existing, tuple(assessment.unpriced_parts)) == (True, ("adapters",))
 
 
@@ -348,7 +348,7 @@ def test_two_kept_standby_hosts_are_not_rebuilt_with_ceph_for_a_rule_of_the_stan
     assert set(ways(project).values()) == {"keep"}
     totals = []
     for standard in ("economy", "standard", "performance"):
-        design = SIZER.size(with_answers(project, {"preferences.standard": standard}), DAY, design_only=True).chosen
+        design = SIZER.size(with_answers(project, {"preferences.standard": standard}), DAY, depth="design").chosen
         assert all(cluster.design.storage.existing for cluster in design.clusters)
         totals.append(design.price.total_net)
     assert totals == sorted(totals)

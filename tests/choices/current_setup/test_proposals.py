@@ -90,7 +90,7 @@ def test_owned_sql_licences_follow_the_edition_and_a_typed_number_stays(project)
 def test_an_unanswered_proposal_is_an_obstacle_in_the_handover(project):
     def obstacles(project):
         plan = build_handover_plan(
-            make_offer(project, SIZER.size(project, DAY, offered_only=True), on=DAY), {}, SIZER, named=project
+            make_offer(project, SIZER.size(project, DAY, depth="offered"), on=DAY), {}, SIZER, named=project
         )
         return {guest.name: guest.obstacles for guest in plan.guests if guest.name in ("vcsa01", "old1")}
 

@@ -76,7 +76,7 @@ def page_one(offer):
 )
 def test_window_terminal_and_page_one_share_the_sentence(server, way, sentence):
     project = with_way(estate(**server), MAIN_PLACE, way)
-    assessment = SIZER.size(project, DAY, offered_only=True)
+    assessment = SIZER.size(project, DAY, depth="offered")
     terminal = " ".join(build_summary(project, assessment, ENGLISH).lines)
     for text in (
         describe_chosen_servers(project, assessment),
@@ -104,7 +104,7 @@ def test_a_sent_revision_keeps_its_sentence_and_the_next_has_one():
     assert "due for replacement" not in page_one(replace(deal.offer, server_decision=None))
     project = deal.send().project
     later = date(2031, 5, 1)
-    assessment = SIZER.size(project, later, offered_only=True)
+    assessment = SIZER.size(project, later, depth="offered")
     assert str(describe_chosen_servers(project, assessment)) == said
     assert str(make_offer(project, assessment, on=later).server_decision) == said
     assert str(deal.terms(discount_percent=3).offer.server_decision) == said

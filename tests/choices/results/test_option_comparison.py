@@ -50,7 +50,7 @@ def cells(comparison, key):
 
 
 def full_offer(project, sizer=SIZER):
-    return build_full_offer(project, sizer.size(project, DAY, offered_only=True), sizer.size, on=DAY)
+    return build_full_offer(project, sizer.size(project, DAY, depth="offered"), sizer.size, on=DAY)
 
 
 def pdf_pages(offer, code="en"):
@@ -82,13 +82,13 @@ def test_each_price_is_the_total_of_the_offer_after_selecting_the_column(terms):
         position_edits.change_terms(project, **terms), "comparison", (ComparedDesign(option="Ceph"), ECONOMY)
     )
     ceph = select_option(project, project.options[0])
-    line = make_offer(ceph, sizer.size(ceph, DAY, offered_only=True), on=DAY).lines[0]
+    line = make_offer(ceph, sizer.size(ceph, DAY, depth="offered"), on=DAY).lines[0]
     project = position_edits.change_position(project, line, unit_net=Decimal("999.99"))
     comparison = compare(project, sizer)
     totals = []
     for column in comparison.columns:
         selected = select_design(project, column.design)
-        totals.append(make_offer(selected, sizer.size(selected, DAY, offered_only=True), on=DAY).total_net)
+        totals.append(make_offer(selected, sizer.size(selected, DAY, depth="offered"), on=DAY).total_net)
     assert [cell.value for cell in cells(comparison, "price")] == totals
     assert [cell.value for cell in cells(comparison, "difference")] == [None, *(net - totals[0] for net in totals[1:])]
 
@@ -151,7 +151,7 @@ def test_options_are_not_requirements():
     sent = freeze_revision(draft, offer, ENGLISH)
     changed = with_answers(sent, {"options": with_three_options().options, "comparison": (ECONOMY,)})
     assert revision_with_kept_hardware(changed) is not None
-    assert SIZER.size(changed, DAY, offered_only=True).fingerprint == offer.assessment.fingerprint
+    assert SIZER.size(changed, DAY, depth="offered").fingerprint == offer.assessment.fingerprint
     assert cells(full_offer(changed).comparison, "price")[0].value == offer.total_net
 
 
@@ -163,10 +163,7 @@ def test_pseudonyms_replace_the_names_inside_options(name):
     names = ["Wish of Example Ltd", *(named.name for named in (*project.sites, *project.existing.servers))]
     assert [name for name in names if f'"{name}"' in project_text(copy)] == []
     assert titles(copy) == ["option-1", "Economy"]
-    assert (
-        SIZER.size(copy, DAY, offered_only=True).chosen.price
-        == SIZER.size(project, DAY, offered_only=True).chosen.price
-    )
+    assert SIZER.size(copy, DAY, depth="offered").chosen.price == SIZER.size(project, DAY, depth="offered").chosen.price
     assert restore_names(copy, key).options == project.options
 
 
@@ -202,7 +199,7 @@ def test_customer_files_with_a_comparison_contain_no_purchase_price_or_budget():
 
 def test_a_column_with_a_part_at_its_purchase_price_has_no_total():
     project = with_three_options()
-    offered = SIZER.size(project, DAY, offered_only=True).chosen.configuration.parts()
+    offered = SIZER.size(project, DAY, depth="offered").chosen.configuration.parts()
     part = next(id for id in project.options[1].configuration.parts() if id not in offered)
     price = SIZER.catalogue.parts[part].price
     at_cost = price.model_copy(update={"purchase_net": price.net, "list_net": None, "at_cost": True})

@@ -31,7 +31,7 @@ def assess(way):
             "existing": {"servers": [SERVER]},
         }
     )
-    return bundled_sizer().size(with_upgrade_option(project, way), date(2026, 11, 22), offered_only=True)
+    return bundled_sizer().size(with_upgrade_option(project, way), date(2026, 11, 22), depth="offered")
 
 
 @pytest.fixture(scope="module")

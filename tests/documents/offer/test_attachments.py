@@ -23,7 +23,7 @@ AMOUNTS = {"budget.net": 900_000, "offer.show_budget": True, "offer.costs.renewa
 
 def files_of(features, **order):
     project = with_answers(project_with(*features), AMOUNTS)
-    offer = make_offer(project, SIZER.size(project, DAY, offered_only=True), on=DAY)
+    offer = make_offer(project, SIZER.size(project, DAY, depth="offered"), on=DAY)
     return offer, order_contents(offer, ENGLISH, Order(**order))
 
 

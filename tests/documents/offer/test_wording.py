@@ -252,7 +252,7 @@ def test_names_of_adjacent_machines_are_not_truncated() -> None:
 def test_identical_fleet_racks_are_drawn_once() -> None:
     project, _ = assess_example(DEALS / "fleet.json")
     project = with_answer(project, "preferences.ups", True)  # The branches' servers are towers.
-    offer = make_offer(project, bundled_sizer().size(project, DAY, offered_only=True), on=DAY)
+    offer = make_offer(project, bundled_sizer().size(project, DAY, depth="offered"), on=DAY)
     (figure,) = (block for block in rack_chapter(offer_source(offer, ENGLISH)) if isinstance(block, Figure))
     assert "Branch 1, Branch 2 and 4 more, from the bottom up: 1 × UPS" in figure.alternative
     assert figure.alternative.count("from the bottom up") == 2

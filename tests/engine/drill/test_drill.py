@@ -193,7 +193,7 @@ def test_downtime_range_stays_within_a_year_for_any_parameter(value):
 
 @pytest.mark.slow
 def test_sizing_skips_the_drill_but_json_output_includes_it(capsys):
-    assert not bundled_sizer().size(make_project(), DAY, offered_only=True).best.design.failures
+    assert not bundled_sizer().size(make_project(), DAY, depth="offered").best.design.failures
     assert main(["size", "tests/data/deals/small-company-ha.json", "--json"]) == 0
     for sized in filter(None, (topology["design"] for topology in json.loads(capsys.readouterr().out)["topologies"])):
         assert {failure["what"] for failure in sized["failures"]} >= {

@@ -117,7 +117,7 @@ def servers_without_storage(rng):
 def test_the_drill_confirms_page_one_for_existing_servers_without_described_storage(seed):
     rng = random.Random(seed)
     project = servers_without_storage(rng)
-    offer = make_offer(project, bundled_sizer().size(project, DAY, offered_only=True), on=DAY)
+    offer = make_offer(project, bundled_sizer().size(project, DAY, depth="offered"), on=DAY)
     design = offer_with_drill_results(offer).sized
     assert (design.keeps_servers, design.storage.specified, design.compute.failures_tolerated) == (True, False, 1)
     check_promises(rng, project, design)
@@ -128,7 +128,7 @@ def test_the_drill_confirms_page_one_for_existing_servers_without_described_stor
 @pytest.mark.slow
 def test_drives_of_a_configuration_without_specified_storage_are_not_drilled(tmp_path, capsys):
     project = make_project(availability={"ha": False})
-    configuration = bundled_sizer().size(project, DAY, offered_only=True).chosen.configuration
+    configuration = bundled_sizer().size(project, DAY, depth="offered").chosen.configuration
     (cluster,) = configuration.clusters
     assert cluster.groups[0].pools
     configuration = configuration.changed(clusters=(cluster.changed(storage_specified=False),))
@@ -167,7 +167,7 @@ def test_the_first_page_says_that_a_fleet_misses_the_required_site_failover(name
     topology, parts = CASES[name]
     project = make_project(**parts | {"preferences": parts.get("preferences", {}) | {"topology": topology}})
     sizer = bundled_sizer()
-    offer = make_offer(project, sizer.size(project, DAY, offered_only=True), on=DAY)
+    offer = make_offer(project, sizer.size(project, DAY, depth="offered"), on=DAY)
     assert bool(list(missed_requirement_notes(offer_source(offer, ENGLISH)))) == is_missed
     consequences = [str(text) for scenario in failure_scenarios(offer) for text in scenario.consequences]
     assert any("An administrator starts the VMs" in text for text in consequences) == is_missed

@@ -25,7 +25,7 @@ def kept_hosts(datastores, *features, count=4, **host):
 
 
 def offer_of(project):
-    return make_offer(project, SIZER.size(project, DAY, offered_only=True), on=DAY, view="internal")
+    return make_offer(project, SIZER.size(project, DAY, depth="offered"), on=DAY, view="internal")
 
 
 @pytest.mark.parametrize("features", [(), ("branch",), ("standby",), ("budget",), ("topology pin",)])

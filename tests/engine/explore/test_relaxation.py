@@ -17,7 +17,7 @@ RULES = bundled_rulebook()
 
 
 def size(project: Project) -> Assessment:
-    return assess(project, minimal_catalogue(), RULES, DAY, design_only=True)
+    return assess(project, minimal_catalogue(), RULES, DAY, depth="design")
 
 
 def make_baseline(project: Project) -> Baseline:

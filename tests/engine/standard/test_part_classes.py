@@ -74,8 +74,8 @@ def test_performance_is_never_below_standard(count):
 def test_performance_keeps_the_parts_of_standard_if_a_price_list_lacks_better_ones(tmp_path):
     sizer = bundled_sizer(tutorial.load_prices(tmp_path))
     project = with_answer(tutorial.after_today(ENGLISH), "workload.growth_percent_per_year", 5)
-    standard = sizer.size(project, DAY, offered_only=True).chosen
-    performance = sizer.size(with_answer(project, "preferences.standard", "performance"), DAY, offered_only=True).chosen
+    standard = sizer.size(project, DAY, depth="offered").chosen
+    performance = sizer.size(with_answer(project, "preferences.standard", "performance"), DAY, depth="offered").chosen
     assert {drives.part.kind for pool in nodes_of(performance).pools for drives in pool.drives} == {"nvme"}
     assert performance.price.total_net >= standard.price.total_net
 

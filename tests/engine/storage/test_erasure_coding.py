@@ -40,7 +40,7 @@ def project(*groups, **fields):
 
 
 def design_of(*groups, **fields):
-    return SIZER.size(project(*groups, **fields), DAY, offered_only=True).chosen
+    return SIZER.size(project(*groups, **fields), DAY, depth="offered").chosen
 
 
 def installed_bytes(design):

@@ -29,7 +29,7 @@ def test_unchanged_prices_leave_the_project_alone():
 def test_a_dearer_processor_stays_up_to_three_percent(excess, reason):
     deal = small_deal()
     processors = deal.design.node_count * nodes_of(deal.design).cpus.count
-    searched = sizer_of(with_dearer_processor(deal, 10_000)).size(deal.project, DAY, offered_only=True)
+    searched = sizer_of(with_dearer_processor(deal, 10_000)).size(deal.project, DAY, depth="offered")
     surcharge = (searched.offer_total_net * Decimal("1.03") - deal.total) // processors + excess
     catalogue = with_dearer_processor(deal, surcharge)
     assert not has_recorded_hardware(searched, record_of(deal))
@@ -83,7 +83,7 @@ def test_a_renewal_that_exceeds_the_budget_keeps_the_trade_offs():
     deal = deal_of(workload__groups=deal.project.workload.groups, budget__net=deal.total)
     subscriptions = deal.design.price.per_year_net * deal.design.price.years
     catalogue = renewed(BUNDLED, 110)
-    assert not has_recorded_hardware(sizer_of(catalogue).size(deal.project, DAY, design_only=True), record_of(deal))
+    assert not has_recorded_hardware(sizer_of(catalogue).size(deal.project, DAY, depth="design"), record_of(deal))
     draft = reopened(deal, catalogue)
     assert (draft.question, draft.assessment.offer_total_net) == (None, deal.total + subscriptions / 10)
     assert draft.project.configuration is None, "the trade-offs suffice"

@@ -48,7 +48,7 @@ HARDWARE = "New hardware"
 def offer_with(hypervisor="vmware", hosts=(HOSTS,), terms=None, base=BASE, on=DAY, **costs):
     changes = {"existing.servers": hosts, "existing.hypervisor": hypervisor, "offer.costs": {"confirmed": True} | costs}
     project = with_answers(base, changes | (terms or {}))
-    return make_offer(project, SIZER.size(base, DAY, offered_only=True), on=on)
+    return make_offer(project, SIZER.size(base, DAY, depth="offered"), on=on)
 
 
 def values(offer, *names):
@@ -256,7 +256,7 @@ def test_both_views_start_with_the_offer_and_a_higher_price_saves_no_more(seed):
     hosts = [HOSTS | {"year": choose([2018, 2021, 2024])}]
     entries = ("renewal_net", "backup_net", "host_support_net", "refresh_net")
     costs = {name: choose([None, 3000, 40_000]) for name in entries}
-    assessment = SIZER.size(BASE, DAY, offered_only=True)
+    assessment = SIZER.size(BASE, DAY, depth="offered")
     project = offer_with(hosts=hosts, **costs).project
     days = estimate_service_days(project, assessment.chosen.configuration, SIZER.rulebook)
     project = propose_services(project, days, Decimal(1250), ENGLISH).project
@@ -341,7 +341,7 @@ def test_unused_names_refer_to_an_empty_cell():
 def test_each_feature_has_a_consistent_case(feature):
     project = project_with(feature)
     project = with_answers(project, {"offer.costs": {"renewal_net": 9000, "backup_net": 900, "today_watts": 900}})
-    offer = make_offer(project, SIZER.size(project, DAY, offered_only=True), on=DAY)
+    offer = make_offer(project, SIZER.size(project, DAY, depth="offered"), on=DAY)
     costs = offer.costs
     assert [row.text for row in costs.rows] == [row.text for row in costs.today]
     assert abs(costs.case.staying[-1] - costs.case.moving[-1] - costs.case.saving) < Decimal("0.2")

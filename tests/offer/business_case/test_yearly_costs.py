@@ -31,7 +31,7 @@ D = Decimal
 
 
 def build_offer_for(project):
-    return build_full_offer(project, SIZER.size(project, DAY, offered_only=True), SIZER.size, on=DAY)
+    return build_full_offer(project, SIZER.size(project, DAY, depth="offered"), SIZER.size, on=DAY)
 
 
 def cost_row(offer, key):
@@ -77,7 +77,7 @@ def expansion_due_after(months, *parts):
 
 def costs_with(expansion, **settings):
     project = position_edits.change_terms(PROJECT, costs=settings)
-    offer = replace(make_offer(project, SIZER.size(PROJECT, DAY, offered_only=True), on=DAY), expansion=expansion)
+    offer = replace(make_offer(project, SIZER.size(PROJECT, DAY, depth="offered"), on=DAY), expansion=expansion)
     return calculate_yearly_costs(offer, project.offer.costs, running_defaults())
 
 
@@ -140,7 +140,7 @@ def test_expansion_price_is_that_of_the_parts_added_to_the_delivered_hardware(pe
         return assessments[-1]
 
     project = project_with_growth(percent)
-    offer = build_full_offer(project, SIZER.size(project, DAY, offered_only=True), size, on=DAY)
+    offer = build_full_offer(project, SIZER.size(project, DAY, depth="offered"), size, on=DAY)
     expansion = offer.expansion
     after = assessments[-1].existing.extension.design
     for per in ("once", "year"):
@@ -162,6 +162,6 @@ def test_each_row_of_the_costs_has_its_calculation():
 
 
 def test_a_basic_offer_has_costs_but_no_expansion():
-    offer = make_offer(PROJECT, SIZER.size(PROJECT, DAY, offered_only=True), on=DAY)
+    offer = make_offer(PROJECT, SIZER.size(PROJECT, DAY, depth="offered"), on=DAY)
     assert offer.costs is not None
     assert offer.expansion is None

@@ -13,7 +13,7 @@ _BACKUPS = ({"wanted": False}, {}, {}, {"offsite": "one-way"}, {"offsite": "host
 
 
 def design_of(project):
-    return SIZER.size(project, DAY, design_only=True).chosen
+    return SIZER.size(project, DAY, depth="design").chosen
 
 
 def reused_servers(ports, *, count=3, slots=2, has_drives=True, **existing):

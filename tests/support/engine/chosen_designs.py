@@ -47,7 +47,7 @@ def _server_check() -> Project:
 
 def _fixed(change: Callable[[Configuration], Configuration], project: Project | None = None) -> Project:
     project = project or _project(availability={"ha": True}, preferences={"topology": "hci-ceph"})
-    configuration = change(bundled_sizer().size(project, DAY, offered_only=True).chosen.configuration)
+    configuration = change(bundled_sizer().size(project, DAY, depth="offered").chosen.configuration)
     return Project.model_validate(project.model_copy(update={"configuration": configuration}).model_dump(mode="json"))
 
 

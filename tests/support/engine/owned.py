@@ -35,7 +35,7 @@ def assess_with_servers(servers, *groups, growth=0, there=None, **parts):
         "workload": workload,
         "existing": {"servers": servers, **(there or {})},
     }
-    return bundled_sizer().size(Project.model_validate(project | parts), DAY, offered_only=True)
+    return bundled_sizer().size(Project.model_validate(project | parts), DAY, depth="offered")
 
 
 def existing_assessment(*args, **kwargs):

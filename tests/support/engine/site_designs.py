@@ -10,7 +10,7 @@ DAY = date(2026, 12, 1)
 
 
 def size(project):
-    return bundled_sizer().size(project, DAY, offered_only=True)
+    return bundled_sizer().size(project, DAY, depth="offered")
 
 
 def machines(design):

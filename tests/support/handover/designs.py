@@ -105,7 +105,7 @@ def load_project(name):
 
 
 def size_and_offer(project):
-    return make_offer(project, bundled_sizer().size(project, DAY, offered_only=True), on=DAY)
+    return make_offer(project, bundled_sizer().size(project, DAY, depth="offered"), on=DAY)
 
 
 @cache

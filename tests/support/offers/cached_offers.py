@@ -15,4 +15,4 @@ def offer_for(project):
 @cache
 def _offer_for_json(text):
     project = Project.model_validate_json(text)
-    return make_offer(project, SIZER.size(project, DAY, offered_only=True), on=DAY)
+    return make_offer(project, SIZER.size(project, DAY, depth="offered"), on=DAY)

@@ -20,7 +20,7 @@ def with_option(project, name, sizer=SIZER, **pins):
     """Return the project with an option that the pins produce; the offered design stays."""
     pinned = with_answers(project, {f"preferences.{pin}": value for pin, value in pins.items()})
     return with_answer(
-        project, "options", keep_option(pinned, sizer.size(pinned, DAY, offered_only=True).chosen, name).options
+        project, "options", keep_option(pinned, sizer.size(pinned, DAY, depth="offered").chosen, name).options
     )
 
 

@@ -23,7 +23,7 @@ def example_with_answers(name: str = "branch-shop", answers: dict[str, object] |
 
 
 def size_and_build_offer(project: Project, sizer: Sizer = SIZER) -> Offer:
-    return make_offer(project, sizer.size(project, DAY, offered_only=True), on=DAY)
+    return make_offer(project, sizer.size(project, DAY, depth="offered"), on=DAY)
 
 
 def remedies_by_key(project: Project, sizer: Sizer = SIZER) -> dict[str, RemedyTrial]:

@@ -17,7 +17,7 @@ PROJECT = position_edits.change_terms(read_project(Path("tests/data/deals/small-
 
 
 def offer_on(project, on, **options):
-    return build_full_offer(project, SIZER.size(project, on, offered_only=True), SIZER.size, on=on, **options)
+    return build_full_offer(project, SIZER.size(project, on, depth="offered"), SIZER.size, on=on, **options)
 
 
 @pytest.fixture(scope="module")

@@ -14,7 +14,7 @@ TRAINING = {"id": "t", "text": "Training", "quantity": 2, "unit_net": 900}
 
 def offer_of(project, view="customer"):
     return with_changes_since_revision(
-        make_offer(project, SIZER.size(project, DAY, offered_only=True), on=DAY, view=view), project
+        make_offer(project, SIZER.size(project, DAY, depth="offered"), on=DAY, view=view), project
     )
 
 

@@ -32,7 +32,7 @@ def sent_project(name, **terms):
 
 
 def offer_of(project, sizer=SIZER, on=LATER):
-    return make_offer(project, sizer.size(project, on, offered_only=True), on=on, size=sizer.size)
+    return make_offer(project, sizer.size(project, on, depth="offered"), on=on, size=sizer.size)
 
 
 def without_parts(*ids):

@@ -19,7 +19,7 @@ def project_with(vms: int, **parts: object) -> Project:
 
 
 def offer_for(project: Project, view="customer") -> Offer:
-    return make_offer(project, SIZER.size(project, DAY, offered_only=True), on=DAY, view=view)
+    return make_offer(project, SIZER.size(project, DAY, depth="offered"), on=DAY, view=view)
 
 
 def days_for(project: Project) -> dict[str, Decimal]:

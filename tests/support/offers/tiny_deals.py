@@ -119,7 +119,7 @@ def own_list_sizer(*, has_only_costs=False, end_assumed=False, factor=1):
 
 
 def offer_of(project, view="internal", on=DAY, sizer=SIZER):
-    return make_offer(project, sizer.size(project, on, design_only=True), on=on, view=view)
+    return make_offer(project, sizer.size(project, on, depth="design"), on=on, view=view)
 
 
 def line_of(project, key, **options):

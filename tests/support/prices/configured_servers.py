@@ -29,4 +29,4 @@ def configured(example="small-company-ha", topology=None, **changes):
 
 
 def offer_of(project):
-    return make_offer(project, SIZER.size(project, DAY, offered_only=True), on=DAY, view="internal")
+    return make_offer(project, SIZER.size(project, DAY, depth="offered"), on=DAY, view="internal")

@@ -75,7 +75,7 @@ class State:
 
     @cached_property
     def assessment(self):
-        return self.sizer.size(self.project, DAY, design_only=True)
+        return self.sizer.size(self.project, DAY, depth="design")
 
     @cached_property
     def offer(self):

@@ -43,7 +43,7 @@ def read_rows(name: str) -> list[list[str]]:
 @cache
 def proofs(warranty: str) -> tuple[Proof, ...]:
     project = change_terms(PROJECT, warranty=warranty)
-    return collect_proofs(make_offer(project, bundled_sizer().size(project, DAY, offered_only=True), on=DAY))
+    return collect_proofs(make_offer(project, bundled_sizer().size(project, DAY, depth="offered"), on=DAY))
 
 
 def answer(feature: str, value: str = "", warranty: str = "5 years on site") -> Answer:

@@ -27,7 +27,7 @@ ROWS = (
 
 @cache
 def full_offer():
-    return build_full_offer(PROJECT, SIZER.size(PROJECT, DAY, offered_only=True), SIZER.size, on=DAY)
+    return build_full_offer(PROJECT, SIZER.size(PROJECT, DAY, depth="offered"), SIZER.size, on=DAY)
 
 
 def write_buyer_workbook(path):

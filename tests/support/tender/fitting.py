@@ -27,4 +27,4 @@ def write_list(
 
 def offer_of(project: Project) -> Offer:
     bid = change_terms(project, mode="tender")
-    return make_offer(bid, bundled_sizer().size(bid, DAY, offered_only=True), on=DAY)
+    return make_offer(bid, bundled_sizer().size(bid, DAY, depth="offered"), on=DAY)

@@ -133,7 +133,7 @@ def read_form(path, columns=None):
 
 def offer_of(project):
     bid = change_terms(project, mode="tender")
-    return make_offer(bid, SIZER.size(bid, DAY, offered_only=True), on=DAY)
+    return make_offer(bid, SIZER.size(bid, DAY, depth="offered"), on=DAY)
 
 
 def priced(form, project=PROJECT):

@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Container, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
 from datetime import date
 from functools import partial
-from typing import Any, Final, Literal
+from typing import Final, Literal
 
 from wizard.choices.alternatives.budget_range import price_without_trade_offs
 from wizard.choices.alternatives.topology_prices import server_alternatives, topology_prices
@@ -24,6 +24,7 @@ from wizard.choices.results.comparison import (
 )
 from wizard.choices.results.option_answers import has_other_sites
 from wizard.choices.results.options import keep_option, select_design, select_unnamed, unused_option_name
+from wizard.engine.hardware_changes.additions import Addition
 from wizard.flow.outcome import main_site_design, offered_headline, topology_verdict
 from wizard.flow.sizing import Sizer
 from wizard.model.inputs.answers import get_answer, validated_copy, with_answer, with_answers
@@ -33,7 +34,7 @@ from wizard.model.inputs.standard import DESIGN_STANDARDS
 from wizard.model.labels.names import TOPOLOGY_LABELS, join_texts
 from wizard.model.parts.topology import Topology
 from wizard.model.results.assessment import Assessment
-from wizard.model.results.change_pricing import Change, ChangePricer, PricedChange, ProjectChange
+from wizard.model.results.change_pricing import Change, ChangePricer, Depth, PricedChange, ProjectChange
 from wizard.model.results.design import Design
 from wizard.model.results.findings import Reason
 from wizard.model.sales.offer import Offer
@@ -259,13 +260,23 @@ def _reusing(pricer: ChangePricer, known: Sequence[PricedChange]) -> ChangePrice
     """Return a pricer that looks among known results first. With a tight budget, one sizing takes seconds."""
     fields = [name for name in Project.model_fields if name not in _STORED_DESIGN_FIELDS]
 
-    def size(project: Project, on: date, /, **options: Any) -> Assessment:
-        if on == pricer.on and options == {"design_only": True}:
+    def size(
+        project: Project,
+        on: date,
+        /,
+        *,
+        depth: Depth = "complete",
+        fit_budget: bool = False,
+        adding: Addition | None = None,
+        admitted: Container[str] = (),
+    ) -> Assessment:
+        has_options = fit_budget or adding is not None or admitted
+        if on == pricer.on and depth == "design" and not has_options:
             for change in known:
                 is_same = all(getattr(project, name) == getattr(change.project, name) for name in fields)
                 if is_same and change.assessment is not None:
                     return change.assessment
-        return pricer.size(project, on, **options)
+        return pricer.size(project, on, depth=depth, fit_budget=fit_budget, adding=adding, admitted=admitted)
 
     return replace(pricer, size=size)
 

@@ -136,7 +136,7 @@ def topology_change(topology: Topology, design: Design | None, sizer: Sizer, on:
             return project
         if design is not None and project.fixed_parts:
             with suppress(InputFault):  # with too many earlier designs, undo still leads back
-                project = keeping_own_design(project, sizer.size(project, on, design_only=True))
+                project = keeping_own_design(project, sizer.size(project, on, depth="design"))
         scope = WHOLE_PROJECT if design is None else PinScope.of(design)
         return HardwareEditor(project, design, scope, sizer, on).choose_topology(topology).project
 

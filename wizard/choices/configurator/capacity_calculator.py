@@ -165,7 +165,7 @@ def _project_answers(hardware: StorageHardware, drive: Drive | None) -> AnswerCh
 
 
 def _describe_difference(calculated: Storage, project: Project, sizer: Sizer, on: date) -> Text | None:
-    design = sizer.size(project, on, design_only=True).chosen
+    design = sizer.size(project, on, depth="design").chosen
     if design is None:
         return Text("No server in the catalogue can be built like this; the project will show why.")
     storage = design.storage

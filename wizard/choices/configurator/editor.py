@@ -217,7 +217,7 @@ class HardwareEditor:
             return last
         design = self.design
         if design is None and self.project.can_be_sized:
-            design = self.sizer.size(self.project, self.on, design_only=True).chosen
+            design = self.sizer.size(self.project, self.on, depth="design").chosen
         if design is None:
             return EditState(self.project, None, cluster, {})
         relaxed = relaxed_rules(design)

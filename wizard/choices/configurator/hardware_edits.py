@@ -79,7 +79,7 @@ def change_quantity(project: Project, line: OfferLine, quantity: Decimal | None,
 
 def mark_line_owned(project: Project, line: OfferLine, sizer: Sizer, on: date) -> Project:
     """Keep the parts of a hardware position in the design, but take them off the bill."""
-    offered = sizer.size(project, on, design_only=True).chosen
+    offered = sizer.size(project, on, depth="design").chosen
     if offered is None:
         return project
     context = change_context(project, sizer.catalogue, sizer.rulebook, on)
@@ -120,7 +120,7 @@ def buy_part_again(project: Project, part: str) -> Project:
 
 def with_fixed_quantities(project: Project, sizer: Sizer, on: date) -> Project:
     """Return the project with its chosen hardware stored, and the bill's quantities made part of that hardware."""
-    design = sizer.size(project, on, design_only=True).chosen
+    design = sizer.size(project, on, depth="design").chosen
     context = evaluation_context(project, sizer.catalogue, sizer.rulebook, on)
     assert design is not None
     project, absorbed = _absorb_quantities(project, design, context)

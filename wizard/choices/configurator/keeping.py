@@ -109,7 +109,7 @@ def keeping_after_sizing(edited: Project, before: Project, size: SizeFunction, o
     if not may_have_hardware_to_keep(before):
         return edited
     try:
-        return keeping_priced_and_sent(edited, before, size(before, on, design_only=True))
+        return keeping_priced_and_sent(edited, before, size(before, on, depth="design"))
     except InputFault:  # Without a design, there is nothing to keep.
         return edited
 
@@ -164,8 +164,8 @@ def fit_to_budget(project: Project, sizer: Sizer, on: date) -> Project:
     if project.budget.net is None:
         raise InputFault(Text("budget.net: there is no budget to fit the design to"))
     fitted = searched_again(project, sizer.size, on)
-    before = sizer.size(project, on, design_only=True)
-    after = sizer.size(fitted, on, design_only=True)
+    before = sizer.size(project, on, depth="design")
+    after = sizer.size(fitted, on, depth="design")
     if before.offer_total_net is None or after.offer_total_net is None:
         return fitted
     is_better = after.offer_total_net <= before.offer_total_net and budget_shortfall(after) is None
@@ -188,7 +188,7 @@ def searched_again(project: Project, size: SizeFunction, on: date) -> Project:
 def size_again(project: Project, size: SizeFunction, on: date) -> Assessment:
     """Size every part that is not fixed, whatever is kept or sent, with the budget for the whole total."""
     draft = project.model_copy(update={"revisions": (), "next_revision": None})
-    return size(draft.with_workload_date(project.workload_date), on, design_only=True, fit_budget=True)
+    return size(draft.with_workload_date(project.workload_date), on, depth="design", fit_budget=True)
 
 
 def changed_parts(before: Configuration, after: Configuration) -> list[DesignPart]:

@@ -66,7 +66,7 @@ def without_optional_item(project: Project, line: OfferLine, sizer: Sizer, on: d
     """Return the project that no longer asks for a position's item, with all other hardware; None if it is no such."""
     if line.group not in ("backup", UPS_HEADING, "subscriptions") or line.own:
         return None
-    design = sizer.size(project, on, design_only=True).chosen
+    design = sizer.size(project, on, depth="design").chosen
     if design is None or (item := optional_item_of(line, design)) is None:
         return None
     hardware = offered_hardware(design)
@@ -77,7 +77,7 @@ def without_optional_item(project: Project, line: OfferLine, sizer: Sizer, on: d
     withdrawn = with_answers(project, _WITHDRAWN[item])
     # A second site may need the item whatever the answer says. It stays removed, and the design says what is missed.
     kept = with_kept_hardware(withdrawn, hardware, relaxed)
-    result = sizer.size(kept, on, design_only=True).chosen
+    result = sizer.size(kept, on, depth="design").chosen
     if result is not None and offered_hardware(result).backup != hardware.backup:
         return with_kept_hardware(withdrawn, hardware, relaxed, [BACKUP_PART])
     return kept

@@ -61,7 +61,7 @@ def _with_topology_pinned(project: Project, topology: Topology, scope: PinScope)
 
 
 def _design_with(project: Project, topology: Topology, scope: PinScope, size: SizeFunction, on: date) -> Design | None:
-    assessment = size(project, on, design_only=True)
+    assessment = size(project, on, depth="design")
     design = feasible_design(assessment)
     if design is None or is_closest_match(assessment):
         return None

@@ -42,7 +42,7 @@ def today_prices(
         for way in sorted(cluster.ways, key=lambda way: way != cluster.way):
             price = price_way(project, cluster, way, size, on)
             yield (prices := replace(prices, ways={**prices.ways, way: price}))
-    pricer = ChangePricer(project, size(project, on, design_only=True), size, on)
+    pricer = ChangePricer(project, size(project, on, depth="design"), size, on)
     for option, change in price_bases(pricer, language):
         prices = replace(prices, bases={**prices.bases, option.basis: option})
         if option.figures is not None:

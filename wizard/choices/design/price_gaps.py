@@ -87,7 +87,7 @@ def find_price_gap(
     automatic = without_stored_hardware(project)
 
     def sized(admitted: Container[str]) -> _Trial:
-        assessment = size(automatic, offer.date, design_only=True, admitted=admitted)
+        assessment = size(automatic, offer.date, depth="design", admitted=admitted)
         if (design := assessment.chosen) is None or design.blockers:
             return _Trial(offer.total_net, assessment, {})
         return _Trial(offered_total(project, offer.date, design), assessment, _missing_parts(assessment, offer))

@@ -61,7 +61,7 @@ def plan_expansion(project: Project, offer: Offer, size: SizeFunction) -> Expans
     shortfall: tuple[Text, ...] = ()
     for horizon in range(max(nearest, project.offer.costs.years), nearest - 1, -1):
         delivered = _delivered(offer.sized, project, horizon)
-        result = price_change(draft, delivered, lambda changed: size(changed, offer.date, offered_only=True))
+        result = price_change(draft, delivered, lambda changed: size(changed, offer.date, depth="offered"))
         if isinstance(result.fault, MissingRateFault):
             return replace(forecast, text=Text("The next expansion is not priced here."))
         later = result.assessment

@@ -169,7 +169,7 @@ def find_remedies(
     """
     if is_unchanged_since_sent(project):  # an extra would be part of the next revision
         project = with_next_revision(project, "same-hardware")
-    assessment = size(project, on, design_only=True)
+    assessment = size(project, on, depth="design")
     topology = None if solution in (EXTENSION_SOLUTION, default_solution(assessment)) else Topology(solution)
     if topology is not None:
         assessment = size(project, on)

@@ -6,7 +6,7 @@ from collections.abc import Callable
 from dataclasses import dataclass, replace
 from datetime import timedelta
 from functools import partial
-from typing import Any, cast
+from typing import cast
 
 from wizard.choices.availability.backup_choices import BACKUP_ROW, OFFLINE_ROW, OFFSITE_ROW
 from wizard.choices.availability.failure_levels import LEVEL_PURCHASES, achieved_failure_level
@@ -156,9 +156,16 @@ def _specify_medium(medium: StorageMedium, project: Project, design: Design) -> 
     return {"workload.groups": specified}
 
 
-def _remedy(rules: tuple[str, ...], purchase: Purchase, **options: Any) -> RemedyRule:
+def _remedy(
+    rules: tuple[str, ...],
+    purchase: Purchase,
+    *,
+    max_sites: int | None = None,
+    for_advice: bool = False,
+    is_availability: bool = False,
+) -> RemedyRule:
     """Return a remedy that has only one purchase."""
-    return RemedyRule(cast("RemedyKey", purchase.key), rules, (purchase,), **options)
+    return RemedyRule(cast("RemedyKey", purchase.key), rules, (purchase,), max_sites, for_advice, is_availability)
 
 
 REMEDY_RULES = (

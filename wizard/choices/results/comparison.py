@@ -99,7 +99,7 @@ def keep_offered(project: Project, design: Design, printed: Sequence[ComparedDes
 def try_offer(project: Project, size: SizeFunction, on: date, assessment: Assessment | None = None) -> Offer | None:
     """Return the offer of a project, or None if it has no design."""
     with suppress(InputFault):
-        return make_offer(project, assessment or size(project, on, design_only=True), on=on, size=size)
+        return make_offer(project, assessment or size(project, on, depth="design"), on=on, size=size)
     return None
 
 

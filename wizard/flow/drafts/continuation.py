@@ -118,11 +118,11 @@ class ContinuedDraft:
 
 def size_and_continue(stored: ProjectFile, size: SizeFunction, on: date) -> ContinuedDraft:
     """Size a draft and continue it, with all that the window shows first."""
-    assessment = size(stored.project, on, offered_only=True)
+    assessment = size(stored.project, on, depth="offered")
     draft = continue_draft(ChangePricer(stored.project, assessment, size, on), stored.shown)
     if draft.project is stored.project:
         return draft
-    return replace(draft, assessment=size(draft.project, on, offered_only=True))
+    return replace(draft, assessment=size(draft.project, on, depth="offered"))
 
 
 def continue_draft(sized: ChangePricer, earlier: ShownDesign | None) -> ContinuedDraft:

@@ -52,6 +52,6 @@ def continue_stored_draft(
     project: Project, shown: ShownDesign, sizer: Sizer, on: date, keep_hardware: bool | None
 ) -> ContinuedDraft:
     """Return the draft of a file, with its question answered unless ``keep_hardware`` is None."""
-    sized = ChangePricer(project, sizer.size(project, on, design_only=True), sizer.size, on)
+    sized = ChangePricer(project, sizer.size(project, on, depth="design"), sizer.size, on)
     draft = continue_draft(sized, shown)
     return draft if keep_hardware is None else draft.answered(keeps_hardware=keep_hardware)

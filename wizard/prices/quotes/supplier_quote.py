@@ -277,7 +277,7 @@ def network_part(block: QuoteBlock) -> Switch | Cable:
 
 
 def _offered_design(project: Project, sizer: Sizer, on: date) -> Design:
-    design = sizer.size(project, on, design_only=True).chosen if project.can_be_sized else None
+    design = sizer.size(project, on, depth="design").chosen if project.can_be_sized else None
     if design is None:
         raise InputFault(Text("There is no design yet. Enter the VMs first, or give a server the role “Nodes”."))
     return design

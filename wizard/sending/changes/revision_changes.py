@@ -84,7 +84,7 @@ def _sent_offer(project: Project, sent: Revision) -> Offer:
     if (stored := sent_result(sent)) is not None:
         return stored
     as_sent = project_as_sent(project, sent)
-    assessment = bundled_sizer().size(as_sent, sent.date, offered_only=True)
+    assessment = bundled_sizer().size(as_sent, sent.date, depth="offered")
     rebuilt = make_offer(as_sent, assessment, on=sent.date, view="internal")
     return replace(rebuilt, sized=replace(rebuilt.sized, is_rebuilt=True))
 

@@ -108,7 +108,7 @@ class DesignTabs(QWidget):
         services = self._session.services
         try:
             if session.project is not session.assessed_project:  # a change that is still being sized must be kept too
-                assessment = services.size(session.project, services.today(), offered_only=True)
+                assessment = services.size(session.project, services.today(), depth="offered")
                 tabs = design_tabs(session.project, assessment)
                 tab = next((other for other in tabs if other.key == tab.key), tab)
             session.apply_change(tab.select(session.project), tab.title)

@@ -50,7 +50,7 @@ class LoadedRequest(NamedTuple):
 def load_request(services: Services, project: Project, table: PriceTable, language: Language) -> LoadedRequest:
     """Match and price a returned request. This sizes the project, so it belongs on a worker."""
     today = services.today()
-    size = partial(services.size, offered_only=True)
+    size = partial(services.size, depth="offered")
 
     def internal_offer(changed: Project) -> Offer:
         return services.make_offer(changed, size(changed, today), on=today, view="internal")

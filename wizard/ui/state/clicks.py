@@ -101,7 +101,7 @@ class ClickQueue(QObject):
 
         def price_change() -> tuple[Project, PricedChange]:
             basis = project_to_edit()
-            return project, price(pricer_of(basis, size(basis, today, design_only=True), size, today))
+            return project, price(pricer_of(basis, size(basis, today, depth="design"), size, today))
 
         self._worker.submit(price_change)
 
