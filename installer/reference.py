@@ -35,7 +35,7 @@ Schema = Mapping[str, Any]
 
 _SECTION = re.compile(r"<!-- generated: (\S+) -->\n.*?<!-- end -->", re.DOTALL)
 _PROGRAM_RECORDS = (
-    "Concessions",
+    "HeldTradeOffs",
     "Configuration",
     "CopiedFigure",
     "CustomerAnswers",

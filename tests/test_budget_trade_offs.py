@@ -12,18 +12,18 @@ from wizard.choices.availability.failure_levels import describe_card, price_fail
 from wizard.choices.budget.budget_answer import answer_budget
 from wizard.choices.sites.site_choices import layout_change
 from wizard.cli import main
-from wizard.flow.outcome import describe_budget_effect, describe_released_trade_offs, offered_concessions
+from wizard.flow.outcome import describe_budget_effect, describe_released_trade_offs, offered_trade_offs
 from wizard.model.inputs.answers import with_answers
 from wizard.model.inputs.offer_terms import OfferCurrency
 from wizard.model.inputs.revisions import is_unchanged_since_sent
 from wizard.model.labels.pin_table import main_nodes
-from wizard.model.results.concessions import DATA_LOSS
+from wizard.model.results.trade_offs import DATA_LOSS
 from wizard.model.values.text import ENGLISH
 from wizard.offer.currency import change_currency
 from wizard.offer.customer_view import customer_project
 from wizard.persistence.projects import project_text
-from wizard.project.concessions import holds_concessions
 from wizard.project.site_layout import with_main_layout
+from wizard.project.trade_offs import holds_trade_offs
 from wizard.sending.changes.answer_changes import describe_project_changes
 from wizard.sending.copies import CopyChoice, copy_offer
 
@@ -39,7 +39,7 @@ def sixty_vms(budget, **options):
 
 
 def trade_offs(deal):
-    return offered_concessions(deal.assessment)
+    return offered_trade_offs(deal.assessment)
 
 
 def test_premium_support_adds_its_price_to_the_same_servers():
@@ -71,9 +71,9 @@ def test_fit_to_budget_names_the_data_loss_first_and_size_again_takes_it_back():
 @pytest.mark.slow
 def test_a_very_different_workload_is_fitted_again():
     deal = sixty_vms(LOSES_DATA).answer(NAME)
-    holding = [count for count in (47, 48, 72, 73) if holds_concessions(with_answers(deal.project, {COUNT: count}))]
+    holding = [count for count in (47, 48, 72, 73) if holds_trade_offs(with_answers(deal.project, {COUNT: count}))]
     assert holding == [48, 72]
-    assert holds_concessions(with_answers(deal.project, {COUNT: 73, "rules": {"budget.workload_change": 0.3}}))
+    assert holds_trade_offs(with_answers(deal.project, {COUNT: 73, "rules": {"budget.workload_change": 0.3}}))
     stored = deal.project.budget.concessions
     assert not trade_offs(deal.answer({COUNT: 25}))
     assert deal.answer({COUNT: 6}).answer({COUNT: 62}).project.budget.concessions == stored
@@ -82,14 +82,14 @@ def test_a_very_different_workload_is_fitted_again():
 @pytest.mark.slow
 def test_identical_branches_count_in_the_workload():
     project = with_budget(deal_of(10, "branches"), 95).project_to_edit
-    assert holds_concessions(project)
-    assert not holds_concessions(with_answers(project, {"sites.1.count": 30}))
+    assert holds_trade_offs(project)
+    assert not holds_trade_offs(with_answers(project, {"sites.1.count": 30}))
 
 
 @pytest.mark.slow
 def test_revision_b_keeps_the_trade_offs_that_were_sent():
     deal = sixty_vms(KEEPS_CEPH).send()
-    without_field = deal.project.with_concessions(None)
+    without_field = deal.project.with_trade_offs(None)
     assert is_unchanged_since_sent(deal.project)
     assert is_unchanged_since_sent(without_field)
     assert not describe_project_changes(without_field, deal.project)
@@ -252,7 +252,7 @@ def fitted_stretch_cluster():
     one_site_total = deal.total
     deal.apply(with_main_layout(deal.project, "rooms", ENGLISH))
     deal.answer({"budget.net": int(deal.total * 85 / 100)}).fit()
-    assert offered_concessions(deal.assessment)
+    assert offered_trade_offs(deal.assessment)
     assert one_site_total < deal.project.budget.net
     return deal, one_site_total
 
@@ -285,8 +285,8 @@ def test_trade_offs_that_the_budget_does_not_need_are_not_said_to_meet_it():
     deal, _ = fitted_stretch_cluster()
     one_site = with_main_layout(deal.project_to_edit, "single", ENGLISH)
     of_earlier_release = one_site.budget.concessions.model_copy(update={"sites": ""})
-    assessment = SIZER.size(one_site.with_concessions(of_earlier_release), DAY)
-    assert offered_concessions(assessment)
+    assessment = SIZER.size(one_site.with_trade_offs(of_earlier_release), DAY)
+    assert offered_trade_offs(assessment)
     for text in (describe_budget_effect(assessment), assessment.recommendation):
         assert str(text).startswith("To lower the price")
     assert str(describe_budget_effect(assessment)).endswith("which also fits the budget.")

@@ -7,7 +7,7 @@ import pytest
 
 from tests.support.deals import Deal, with_budget
 from tests.support.property_runs import example_count
-from wizard.flow.outcome import offered_concessions
+from wizard.flow.outcome import offered_trade_offs
 from wizard.flow.steps import new_project
 from wizard.model.inputs.answers import with_answers
 from wizard.model.inputs.standard import SUBSCRIPTION_LEVELS
@@ -94,7 +94,7 @@ def test_storing_the_trade_offs_of_a_budget_changes_nothing(seed):
     stored = Deal(deal.project_to_edit)
     assert stored.project.budget.concessions is not None
     assert (stored.hardware, stored.total, stored.offer.number) == (deal.hardware, deal.total, deal.offer.number)
-    assert offered_concessions(stored.assessment) == offered_concessions(deal.assessment)
+    assert offered_trade_offs(stored.assessment) == offered_trade_offs(deal.assessment)
 
 
 @pytest.mark.thinned

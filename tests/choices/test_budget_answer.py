@@ -88,7 +88,7 @@ def test_each_card_has_the_total_after_its_click_and_then_fits(seed):
         if card.change.key == "cheapest":
             assert ceil(after.total) == ceil(answer.totals.cheapest_net) == after.assessment.budget_net
         if card.closes_gap:
-            assert after.project.with_concessions(None).budget == deal.project.budget
+            assert after.project.with_trade_offs(None).budget == deal.project.budget
 
 
 @pytest.mark.slow

@@ -14,7 +14,7 @@ from wizard.choices.budget.budget_answer import answer_budget
 from wizard.choices.budget.budget_rows import budget_rows
 from wizard.choices.results.decision_rows import decision_rows
 from wizard.choices.sites.site_choices import row_change
-from wizard.flow.outcome import offered_concessions
+from wizard.flow.outcome import offered_trade_offs
 from wizard.model.values.text import ENGLISH
 
 pytestmark = pytest.mark.slow
@@ -74,7 +74,7 @@ def test_each_trade_off_marks_a_line(seed):
     for number, card in enumerate(answer.cards):
         lines = [line for lines in read_column(rows, number).values() for line in lines]
         marked = ", ".join(line for line in lines if line.startswith("!")).split(", ")
-        assert len([phrase for phrase in marked if phrase]) >= len(offered_concessions(card.change.assessment))
+        assert len([phrase for phrase in marked if phrase]) >= len(offered_trade_offs(card.change.assessment))
 
 
 def test_a_standby_site_states_its_own_utilisation():

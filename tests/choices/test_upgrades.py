@@ -18,7 +18,7 @@ from wizard.model.parts.catalogue import Switch
 from wizard.model.parts.configuration import components_of
 from wizard.model.parts.topology import Topology
 from wizard.persistence.projects import read_project
-from wizard.project.concessions import with_shown_concessions
+from wizard.project.trade_offs import with_shown_trade_offs
 from wizard.sending.status import with_revision_outcome
 
 FIBRE_CHANNEL = {"kind": "fc", "usable": "30 TiB", "redundant": True}
@@ -130,7 +130,7 @@ def test_an_upgrade_only_adds_and_costs_the_same_in_every_view(seed):
     deal = deal_of(workload__groups=vm_groups(*rows))
     if seed % 2 == 0:
         deal.answer({"budget.net": round(deal.total * dice.choice([101, 90]) / 100)})
-    exported = with_shown_concessions(deal.project, deal.assessment)  # as in the window's documents
+    exported = with_shown_trade_offs(deal.project, deal.assessment)  # as in the window's documents
     offer = with_remedies(make_offer(exported, deal.assessment, on=DAY), exported, SIZER.size, lists_all=True)
     printed = {remedy.key: remedy for remedy in offer.remedies if not remedy.is_alternative}
     before = deal.design

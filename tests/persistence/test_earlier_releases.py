@@ -13,7 +13,7 @@ from tests.support.deals import Deal
 from tests.support.documents.reading import pdf_text
 from tests.support.questionnaires import returned_project
 from tests.support.tender.schedules import priced, read_form, row_named
-from wizard.engine.requirements.held_concessions import held_concessions
+from wizard.engine.requirements.held_trade_offs import held_trade_offs
 from wizard.flow.export_options import Order
 from wizard.flow.quoting import order_contents
 from wizard.flow.sizing import bundled_sizer
@@ -187,7 +187,7 @@ def test_stored_trade_offs_still_apply(name):
     project = read_project(RELEASES / "0464492b" / f"{name}.rackwright")
     stored = project.budget.concessions
     assert (stored.net, stored.waived, stored.allows_data_loss) == (68_000, ("switches", "servers"), True)
-    assert held_concessions(project, project_rules(project)) is not None
+    assert held_trade_offs(project, project_rules(project)) is not None
 
 
 def test_a_saved_server_price_opens():

@@ -49,7 +49,7 @@ def test_the_choices_keep_the_trade_offs_of_a_raised_budget():
 def test_other_servers_are_a_separate_option_that_fits_the_budget_and_says_so():
     result = choices_of(company(65_000)).result
     assert result.backups[0].estimate.total_net > 65_000
-    (way,) = result.concessions
+    (way,) = result.cheaper_options
     assert way.estimate.fits
     assert way.column.estimate == way.estimate
     assert list(map(str, way.column.price_notes)) == [

@@ -14,7 +14,7 @@ from wizard.flow.offers import make_offer
 from wizard.flow.quoting import order_contents
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.inputs.project import Project
-from wizard.model.sales.self_assessment import Concession, DesignChoice, LowestPrice, PriceEstimate, SelfAssessment
+from wizard.model.sales.self_assessment import DesignChoice, LowestPrice, PricedOption, PriceEstimate, SelfAssessment
 from wizard.model.values.text import ENGLISH, Text
 from wizard.self_assessment.result import with_self_assessment
 
@@ -56,7 +56,7 @@ def test_no_advice_promises_that_a_close_price_fits():
     dear = choice("Dear", estimate(50_000))
     close = choice("Close", estimate(39_000))
     reducible = choice("Cut", estimate(45_000), lowest=LowestPrice(estimate(39_000), Text("simpler parts")))
-    upgrade = Concession("upgrade", Text("Choose better equipment"), estimate(39_000))
+    upgrade = PricedOption("upgrade", Text("Choose better equipment"), estimate(39_000))
     sentences = (
         *SelfAssessment(dear, (close, dear)).budget_advice,
         *SelfAssessment(dear, (reducible, dear)).budget_advice,

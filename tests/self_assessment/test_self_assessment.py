@@ -1,4 +1,4 @@
-"""The result of a self-assessment: its rounded price, the verdict on the budget, the choices and the concessions."""
+"""The result of a self-assessment: its rounded price, the verdict on the budget, the choices and the options."""
 
 from __future__ import annotations
 
@@ -56,7 +56,7 @@ def choices_for(project: Project) -> SelectableResult:
 
 def check_selecting_gives_the_shown_price(selectable: SelectableResult) -> None:
     result = selectable.result
-    for entry in (*result.choices, *result.concessions, *result.backups):
+    for entry in (*result.choices, *result.cheaper_options, *result.backups):
         project = selectable.projects[entry.key]
         assessment = SIZER.size(project, DAY, depth="offered")
         assert estimate_price(assessment).total_net == entry.estimate.total_net, entry.key
@@ -123,7 +123,7 @@ def test_a_low_budget_gets_the_relaxations_of_expert_mode_on_paper_too() -> None
     result = selectable.result
     assert [choice.estimate.fits for choice in result.choices] == [True, False, False]
     assert result.selected.key == "lossless", "a budget that cannot be met lowers nothing"
-    (way,) = result.concessions
+    (way,) = result.cheaper_options
     assert str(way.column.title) == "Automatic restart, some data loss, with savings"
     assert str(way.column.price_notes[0]) == "Backups: To a provider.", "a tile of the page comes first"
     check_selecting_gives_the_shown_price(selectable)
@@ -131,7 +131,7 @@ def test_a_low_budget_gets_the_relaxations_of_expert_mode_on_paper_too() -> None
     offer = replace(make_offer(project, assessment, on=DAY), assessed_choices=result)
     german = language("de")
     text = " ".join(pdf_text(pdf(offer, german, edition="self-assessment")).split())
-    prices = [entry.estimate.price for entry in (*result.choices, *result.concessions)]
+    prices = [entry.estimate.price for entry in (*result.choices, *result.cheaper_options)]
     assert all(shown.render(german) in text for shown in (result.shortfall, *prices))
     named = (*result.budget_advice, *way.column.price_notes)
     assert all(shown.render(german) in text for shown in named)

@@ -112,10 +112,10 @@ def check_budget_bar(selectable):
     assert raised.offer_total_net <= raised.budget_net
     assert raised.offer_total_net == (selected.lowest or selected).estimate.total_net
     assert achieved_failure_level(raised.chosen) == achieved_failure_level(selected.design)
-    assert all(way.estimate.fits and way.column.estimate == way.estimate for way in result.concessions)
+    assert all(way.estimate.fits and way.column.estimate == way.estimate for way in result.cheaper_options)
     budget = selected.estimate.budget_net
     if fitting := [place.key for place in result.backups if place.estimate.total_net <= budget]:
-        assert result.concessions[0].key in fitting
+        assert result.cheaper_options[0].key in fitting
 
 
 def check_backups(selectable):

@@ -137,7 +137,7 @@ def self_assessment_choices(deal):
     selectable = assess_choices(deal.pricer.project, deal.assessment, deal.offer, deal.sizer.size)
     result = selectable.result
     entries = [(choice, choice.title) for choice in result.choices]
-    changes = (*result.concessions, *result.backups, result.branch_restart)
+    changes = (*result.cheaper_options, *result.backups, result.branch_restart)
     entries += [(change, change.text) for change in changes if change is not None]
     return [
         Choice("self-assessment", str(title), selectable.projects[entry.key], entry.estimate.total_net)

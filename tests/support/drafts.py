@@ -4,7 +4,7 @@ from functools import cache
 
 from tests.support.changing_prices import BUNDLED, with_own_prices, with_prices
 from tests.support.deals import deal_of
-from wizard.flow.drafts.record import record_design, with_recorded_concessions
+from wizard.flow.drafts.record import record_design, with_recorded_trade_offs
 from wizard.model.labels.pin_table import main_nodes
 from wizard.persistence.projects import write_project
 
@@ -21,7 +21,7 @@ def record_of(deal):
 
 def save_draft(deal, path):
     shown = record_of(deal)
-    write_project(with_recorded_concessions(deal.project, shown), path, shown=shown)
+    write_project(with_recorded_trade_offs(deal.project, shown), path, shown=shown)
     return path
 
 

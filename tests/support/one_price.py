@@ -10,7 +10,7 @@ from wizard.choices.fixes.remedies import with_remedies
 def check_one_price(selectable, partner):
     """``partner`` is the deal of the same project in expert mode."""
     result = selectable.result
-    options = (*result.choices, *result.backups, *result.concessions, *filter(None, [result.upgrade]))
+    options = (*result.choices, *result.backups, *result.cheaper_options, *filter(None, [result.upgrade]))
     shown = {option.key: option.estimate.total_net for option in options}
     for key, total in shown.items():
         clicked = partner.edited(selectable.projects[key], is_plain=True)

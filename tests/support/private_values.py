@@ -64,8 +64,8 @@ PRIVATE_VALUES = {
     "supplier": PrivateValue(
         {"MarkedSupplier"}, {SELLER}, "Price.source PositionTerms.price_source PositionTerms.supplier_remark"
     ),
-    "budget": PrivateValue(_whole_spellings(BUDGET), {SELLER, REPORT, COPY}, "Budget.net Concessions.net"),
-    "earlier budget": PrivateValue(_whole_spellings(EARLIER_BUDGET), {SELLER}, "Budget.net Concessions.net"),
+    "budget": PrivateValue(_whole_spellings(BUDGET), {SELLER, REPORT, COPY}, "Budget.net HeldTradeOffs.net"),
+    "earlier budget": PrivateValue(_whole_spellings(EARLIER_BUDGET), {SELLER}, "Budget.net HeldTradeOffs.net"),
     "comment": PrivateValue(
         {"MarkedComment"},
         {SELLER},

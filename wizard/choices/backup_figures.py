@@ -13,7 +13,7 @@ from wizard.model.results.change_pricing import PricedChange
 from wizard.model.results.design import Design
 from wizard.model.values.durations import approximate_duration
 from wizard.model.values.text import Text
-from wizard.project.stored_hardware import relaxed_rules
+from wizard.project.stored_hardware import budget_trade_offs_of
 
 
 class BackupFigure(NamedTuple):
@@ -76,7 +76,7 @@ def _fire_loss(state: BackupState, design: Design) -> BackupFigure:
 
 def _included_net(removal: PricedChange, design: Design) -> Decimal | None:
     """Return what the backup adds to the total; None if doing without it saves nothing or changes the trade-offs."""
-    if removal.design is None or relaxed_rules(removal.design) != relaxed_rules(design):
+    if removal.design is None or budget_trade_offs_of(removal.design) != budget_trade_offs_of(design):
         return None
     if removal.difference_net is None or removal.difference_net >= 0:
         return None

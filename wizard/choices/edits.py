@@ -6,18 +6,18 @@ from dataclasses import dataclass, replace
 from datetime import date
 
 from wizard.choices.configurator.keeping import after_commercial_edit
-from wizard.engine.requirements.held_concessions import concessions_apply, has_similar_workload
-from wizard.model.inputs.concession_scope import workload_totals
+from wizard.engine.requirements.held_trade_offs import has_similar_workload, trade_offs_apply
 from wizard.model.inputs.project import Project
+from wizard.model.inputs.trade_off_scope import workload_totals
 from wizard.model.results.assessment import Assessment
 from wizard.model.results.change_pricing import SizeFunction
 from wizard.model.sales.server_shares import has_shares
 from wizard.model.values.faults import InputFault
 from wizard.project.answers import with_hardware_at_named_site
 from wizard.project.branch_standby import with_branch_defaults
-from wizard.project.concessions import changes_scope, holds_concessions, lacks_concessions, with_shown_concessions
 from wizard.project.default_names import with_translated_default_names
 from wizard.project.planning_rules import project_rules
+from wizard.project.trade_offs import changes_scope, holds_trade_offs, lacks_trade_offs, with_shown_trade_offs
 
 
 @dataclass(frozen=True, slots=True)
@@ -27,11 +27,11 @@ class ShownProject:
     project: Project
     assessment: Assessment | None
 
-    def with_concessions(self) -> Project:
+    def with_trade_offs(self) -> Project:
         """Return the project with the trade-offs of its budget, as far as they are known."""
         if self.assessment is None:
             return self.project
-        return with_shown_concessions(self.project, self.assessment)
+        return with_shown_trade_offs(self.project, self.assessment)
 
 
 def complete_edit(before: Project, edited: Project, shown: ShownProject, start: ShownProject | None) -> Project:
@@ -57,41 +57,41 @@ def complete_edit(before: Project, edited: Project, shown: ShownProject, start: 
 
         edited = with_changed_cells_settled(edited)
     if start is not None:
-        edited = _keeping_concessions(before, edited, start)
-    elif edited.budget.concessions is not None and (changes_scope(before, edited) or not holds_concessions(edited)):
-        edited = edited.with_concessions(None)
+        edited = _keeping_trade_offs(before, edited, start)
+    elif edited.budget.concessions is not None and (changes_scope(before, edited) or not holds_trade_offs(edited)):
+        edited = edited.with_trade_offs(None)
     is_commercial = edited.offer != before.offer or has_shares(edited)
     if is_commercial and shown.assessment is not None:
         edited = after_commercial_edit(edited, shown.project, shown.assessment)
     return edited
 
 
-def _keeping_concessions(before: Project, edited: Project, start: ShownProject) -> Project:
+def _keeping_trade_offs(before: Project, edited: Project, start: ShownProject) -> Project:
     if edited.budget.net is None:
-        return edited.with_concessions(None)
+        return edited.with_trade_offs(None)
     stored = edited.budget.concessions
     if not (edited.budget.has_amount_of(before.budget) and edited.budget.has_amount_of(start.project.budget)):
         # A new budget chooses again. A change of the offer's currency has converted the trade-offs with it.
-        return edited if holds_concessions(edited) else edited.with_concessions(None)
+        return edited if holds_trade_offs(edited) else edited.with_trade_offs(None)
     if edited == before:
         return edited
-    basis = start.with_concessions()
+    basis = start.with_trade_offs()
     is_fitted_again = stored not in (None, before.budget.concessions, basis.budget.concessions)
     if is_fitted_again:
         return edited
-    if edited.with_concessions(start.project.budget.concessions) == start.project:
+    if edited.with_trade_offs(start.project.budget.concessions) == start.project:
         return start.project  # No answer has changed, so a saved file must not look changed either.
     # Trade-offs that apply are taken as shown: a change of the sites may have ended them.
-    earlier = (basis if holds_concessions(start.project) else start.project).budget.concessions
-    if earlier is not None and concessions_apply(earlier, edited, project_rules(edited)):
+    earlier = (basis if holds_trade_offs(start.project) else start.project).budget.concessions
+    if earlier is not None and trade_offs_apply(earlier, edited, project_rules(edited)):
         # A workload that returns gets its design back, even if it is also close to the one on screen.
-        return edited.with_concessions(earlier)
+        return edited.with_trade_offs(earlier)
     shown = basis.budget.concessions
     if shown is None:
         return edited
     # Trade-offs that have lapsed stay until others apply, because the workload may return to its size.
-    if stored is None or concessions_apply(shown, edited, project_rules(edited)):
-        return edited.with_concessions(shown)
+    if stored is None or trade_offs_apply(shown, edited, project_rules(edited)):
+        return edited.with_trade_offs(shown)
     return edited
 
 
@@ -107,11 +107,11 @@ class EarlyEdits:
 
     def after_edit(self, start: ShownProject, edited: Project) -> EarlyEdits:
         """Return the record with a completed edit, if that has to wait for its trade-offs."""
-        if start.assessment is not None or edited is start.project or not lacks_concessions(edited):
+        if start.assessment is not None or edited is start.project or not lacks_trade_offs(edited):
             return self
-        if self.start is not None and start.project in self and _inherits_concessions(edited, self.start):
+        if self.start is not None and start.project in self and _inherits_trade_offs(edited, self.start):
             return replace(self, projects=(*self.projects, edited))
-        if lacks_concessions(start.project) and _inherits_concessions(edited, start.project):
+        if lacks_trade_offs(start.project) and _inherits_trade_offs(edited, start.project):
             return EarlyEdits(start.project, (edited,))
         return self
 
@@ -119,24 +119,24 @@ class EarlyEdits:
         """Return a project with the trade-offs that it waits for, if any. This sizes ``start``."""
         if self.start is None or project not in self:
             return project
-        return project.with_concessions(with_own_concessions(self.start, size, on).budget.concessions)
+        return project.with_trade_offs(with_own_trade_offs(self.start, size, on).budget.concessions)
 
-    def with_sized_concessions(self, project: Project, size: SizeFunction, on: date) -> Project:
+    def with_sized_trade_offs(self, project: Project, size: SizeFunction, on: date) -> Project:
         """Return a project with the trade-offs that it waits for, or else with those of its own sizing."""
-        return with_own_concessions(self.completed(project, size, on), size, on)
+        return with_own_trade_offs(self.completed(project, size, on), size, on)
 
 
-def with_own_concessions(project: Project, size: SizeFunction, on: date) -> Project:
+def with_own_trade_offs(project: Project, size: SizeFunction, on: date) -> Project:
     """Return the project with the trade-offs of its budget. This sizes it, unless it has them or needs none."""
-    if not lacks_concessions(project):
+    if not lacks_trade_offs(project):
         return project
     try:
-        return with_shown_concessions(project, size(project, on, depth="offered"))
+        return with_shown_trade_offs(project, size(project, on, depth="offered"))
     except InputFault:  # A later edit may be the one that corrects this.
         return project
 
 
-def _inherits_concessions(edited: Project, start: Project) -> bool:
+def _inherits_trade_offs(edited: Project, start: Project) -> bool:
     if not edited.budget.has_amount_of(start.budget):
         return False
     return has_similar_workload(edited, workload_totals(start), project_rules(edited))

@@ -19,7 +19,7 @@ from wizard.model.results.design import Design
 from wizard.model.results.pools import lowers_storage
 from wizard.model.values.faults import InputFault
 from wizard.model.values.text import Text
-from wizard.project.stored_hardware import offered_hardware, relaxed_rules, with_kept_hardware
+from wizard.project.stored_hardware import budget_trade_offs_of, offered_hardware, with_kept_hardware
 
 _MAIN_PARTS = ("chassis", "cpus", "memory", "drives", "gpus", "switches", "device")
 """The fields of a configuration whose parts the customer would miss."""
@@ -80,7 +80,7 @@ class Purchase:
         fixed = []
         if not self.has_answer:
             fixed = [part for part in changed_parts(before, after) if part.kind == "servers"]
-        return with_hardware(asked, before, after, PinScope.of(bought), relaxed_rules(design), fixed)
+        return with_hardware(asked, before, after, PinScope.of(bought), budget_trade_offs_of(design), fixed)
 
     def _may_follow(self, project: Project, design: Design, searched: Design) -> bool:
         """Return whether the design that the answers alone give may take the place of the offered one."""
@@ -99,7 +99,7 @@ class Purchase:
     def _added(self, asked: Project, design: Design, pricer: ChangePricer) -> Design | None:
         if self.addition is None:
             return None
-        kept = with_kept_hardware(asked, offered_hardware(design), relaxed_rules(design))
+        kept = with_kept_hardware(asked, offered_hardware(design), budget_trade_offs_of(design))
         try:
             return feasible_design(pricer.size(kept, pricer.on, adding=self.addition))
         except InputFault:
@@ -108,7 +108,7 @@ class Purchase:
     def _redesigned(self, asking: Change, project: Project, design: Design, pricer: ChangePricer) -> Design | None:
         if not self.may_redesign or project.has_fixed_servers:
             return None
-        kept = with_kept_hardware(project, offered_hardware(design), relaxed_rules(design))
+        kept = with_kept_hardware(project, offered_hardware(design), budget_trade_offs_of(design))
         return feasible_design(pricer.sized(asking.apply(kept)))
 
 

@@ -9,7 +9,7 @@ from typing import Final
 
 from wizard.choices.configurator.keeping import searched_again
 from wizard.choices.configurator.part_summary import describe_hardware_changes
-from wizard.flow.outcome import budget_shortfall, offered_concessions
+from wizard.flow.outcome import budget_shortfall, offered_trade_offs
 from wizard.model.inputs.revisions import is_unchanged_since_sent
 from wizard.model.labels.names import join_texts, join_with_and
 from wizard.model.results.assessment import Assessment
@@ -19,8 +19,8 @@ from wizard.model.results.ports import OTHER_CONNECTOR_KEY
 from wizard.model.sales.lost_prices import describe_lost_prices
 from wizard.model.sales.server_price_changes import describe_unused_price
 from wizard.model.values.text import Text
-from wizard.project.concessions import holds_concessions
 from wizard.project.planning_rules import project_rules
+from wizard.project.trade_offs import holds_trade_offs
 
 FIT_TO_BUDGET: Final = Text("Fit to budget")
 _MAX_NAMED_CHANGES: Final = 3
@@ -33,11 +33,11 @@ def find_redesign(pricer: ChangePricer) -> PricedChange | None:
     offered = assessment.chosen
     if offered is None or not project.workload.groups:
         return None
-    if not needs_new_search(assessment) and not holds_concessions(project):
+    if not needs_new_search(assessment) and not holds_trade_offs(project):
         return None  # The sizing has just run this search.
     is_over_budget = budget_shortfall(assessment) is not None
     # The budget steers the recommendation by list prices, so a discount may pay for a rule that it has lowered.
-    may_improve = assessment.configured is not None or bool(offered_concessions(assessment))
+    may_improve = assessment.configured is not None or bool(offered_trade_offs(assessment))
     if not is_over_budget and (not may_improve or is_unchanged_since_sent(project)):
         return None
     search = partial(searched_again, size=pricer.size, on=pricer.on)
@@ -58,7 +58,7 @@ def find_redesign(pricer: ChangePricer) -> PricedChange | None:
 
 def _compared_with_standard(change: PricedChange, pricer: ChangePricer) -> PricedChange:
     """Return a change whose held trade-offs can be named precisely, such as “3 nodes instead of 4”."""
-    if change.project is pricer.project or not holds_concessions(change.project):
+    if change.project is pricer.project or not holds_trade_offs(change.project):
         return change
     return replace(change, assessment=pricer.size(change.project, pricer.on, depth="offered"))
 
@@ -68,10 +68,10 @@ def _describe_new_design(change: PricedChange, before: Assessment) -> Iterator[T
     assert change.assessment is not None
     assert change.design is not None
     assert before.chosen is not None
-    concessions = offered_concessions(change.assessment)
-    if concessions:
-        yield Text("A design within the budget has these trade-offs: {what}.", what=join_with_and(concessions))
-    if not concessions or before.configured is not None:
+    trade_offs = offered_trade_offs(change.assessment)
+    if trade_offs:
+        yield Text("A design within the budget has these trade-offs: {what}.", what=join_with_and(trade_offs))
+    if not trade_offs or before.configured is not None:
         yield summarise_changes(before.chosen, change.design)
 
 

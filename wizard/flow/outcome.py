@@ -12,15 +12,15 @@ from wizard.model.inputs.design_parts import BACKUP_PART
 from wizard.model.labels.names import join_texts
 from wizard.model.parts.catalogue import Switch
 from wizard.model.results.assessment import JudgedTopology
-from wizard.model.results.concessions import describe_concessions, list_concessions
 from wizard.model.results.design_names import design_headline
+from wizard.model.results.trade_offs import describe_trade_offs, list_trade_offs
 from wizard.model.sales.offer import default_solution, solution_title
 from wizard.model.sales.self_assessment import PriceEstimate
 from wizard.model.values.judgement import Verdict
 from wizard.model.values.text import Text
 
 if TYPE_CHECKING:
-    from wizard.model.results.assessment import Assessment, BudgetRelaxation
+    from wizard.model.results.assessment import Assessment, BudgetTradeOffs
     from wizard.model.results.change_pricing import PricedChange
     from wizard.model.results.design import Design
 
@@ -46,13 +46,17 @@ def offered_headline(assessment: Assessment) -> Text | None:
 
 def _describe_price_without_budget(assessment: Assessment) -> Text | None:
     """Return the price within the standard, if the budget relaxed the recommendation."""
-    relaxation = assessment.budget_relaxation
-    if relaxation is None or not relaxation.changes_design or relaxation.standard_total_net is None:
+    budget_trade_offs = assessment.budget_relaxation
+    if (
+        budget_trade_offs is None
+        or not budget_trade_offs.changes_design
+        or budget_trade_offs.standard_total_net is None
+    ):
         return None
     text = Text("Without the budget, it would cost {total:estimate} {currency}.")
     if has_room_for_standard(assessment):
         text = Text("The recommended design costs {total:estimate} {currency}, which also fits the budget.")
-    return text.filled(total=relaxation.standard_total_net, currency=assessment.currency)
+    return text.filled(total=budget_trade_offs.standard_total_net, currency=assessment.currency)
 
 
 def main_site_design(design: Design) -> Design:
@@ -76,31 +80,34 @@ def topology_verdict(judged: JudgedTopology, assessment: Assessment, priced: Pri
     return Verdict.OVER_BUDGET if is_over_budget else Verdict.FITS
 
 
-def offered_concessions(assessment: Assessment) -> list[Text]:
+def offered_trade_offs(assessment: Assessment) -> list[Text]:
     """Return the trade-offs of the offered design, the gravest first."""
     if assessment.chosen is None:
         return []
-    return list_concessions(assessment.chosen, offered_relaxation(assessment), gravest_first=True)
+    return list_trade_offs(assessment.chosen, offered_budget_trade_offs(assessment), gravest_first=True)
 
 
-def describe_offered_concessions(assessment: Assessment) -> Text | None:
+def describe_offered_trade_offs(assessment: Assessment) -> Text | None:
     """Return the trade-offs of the offered design as a sentence."""
     if assessment.chosen is None:
         return None
     meets_budget = budget_shortfall(assessment) is None and not has_room_for_standard(assessment)
-    return describe_concessions(assessment.chosen, offered_relaxation(assessment), meets_budget=meets_budget)
+    return describe_trade_offs(assessment.chosen, offered_budget_trade_offs(assessment), meets_budget=meets_budget)
 
 
 def has_room_for_standard(assessment: Assessment) -> bool:
     """Return whether the recommended design is known to fit the budget without any trade-off."""
     if assessment.budget_net is None:
         return False
-    relaxation = assessment.budget_relaxation
-    if relaxation is not None:
-        return relaxation.standard_total_net is not None and relaxation.standard_total_net <= assessment.budget_net
+    budget_trade_offs = assessment.budget_relaxation
+    if budget_trade_offs is not None:
+        return (
+            budget_trade_offs.standard_total_net is not None
+            and budget_trade_offs.standard_total_net <= assessment.budget_net
+        )
     # Kept hardware may have been cut for an earlier budget, or for other sites.
     recommended = None if assessment.best is None else assessment.best.design
-    if recommended is None or assessment.chosen is None or list_concessions(recommended, None):
+    if recommended is None or assessment.chosen is None or list_trade_offs(recommended, None):
         return False
     surcharge = recommended.price.total_net - assessment.chosen.price.total_net
     return (assessment.offer_total_net or 0) + surcharge <= assessment.budget_net
@@ -108,7 +115,7 @@ def has_room_for_standard(assessment: Assessment) -> bool:
 
 def describe_released_trade_offs(assessment: Assessment) -> Text | None:
     """Say that a change of the sites has ended the trade-offs, unless kept hardware still has them."""
-    if not assessment.releases_trade_offs or describe_offered_concessions(assessment) is not None:
+    if not assessment.releases_trade_offs or describe_offered_trade_offs(assessment) is not None:
         return None
     return Text("With these sites, the recommended design fits the budget, so the earlier trade-offs no longer apply.")
 
@@ -117,18 +124,18 @@ def describe_budget_effect(assessment: Assessment) -> Text | None:
     """Say what the offered design gives up to meet the budget, and what it would cost otherwise."""
     if assessment.chosen is None:
         return None
-    concessions = describe_offered_concessions(assessment)
+    trade_offs = describe_offered_trade_offs(assessment)
     if (released := describe_released_trade_offs(assessment)) is not None:
         return released
     if not assessment.offers_recommendation:
-        return concessions
+        return trade_offs
     lowest = lowest_total(assessment)
     if lowest is not None and lowest < (assessment.offer_total_net or 0):
         text = Text("These requirements need a budget of at least {total:number} {currency}.")
         if assessment.may_use_hard_disks:
             text = Text("With flash storage, these requirements need a budget of at least {total:number} {currency}.")
         return text.filled(total=ceil(lowest), currency=assessment.currency)
-    sentences = list(filter(None, (concessions, _describe_price_without_budget(assessment))))
+    sentences = list(filter(None, (trade_offs, _describe_price_without_budget(assessment))))
     return join_texts(sentences, " ") if sentences else None
 
 
@@ -151,17 +158,17 @@ def budget_shortfall(assessment: Assessment) -> Decimal | None:
     return total - budget
 
 
-def offered_relaxation(assessment: Assessment) -> BudgetRelaxation | None:
+def offered_budget_trade_offs(assessment: Assessment) -> BudgetTradeOffs | None:
     """Return what the budget did to the recommendation, unless other hardware is offered."""
     return assessment.budget_relaxation if assessment.offers_recommendation else None
 
 
 def lowest_total(assessment: Assessment) -> Decimal | None:
     """Return the total of the cheapest design for the answers, if the budget has lowered the design in vain."""
-    relaxation = offered_relaxation(assessment)
-    if relaxation is None or relaxation.lowest_total_net is None or assessment.offer_total_net is None:
+    budget_trade_offs = offered_budget_trade_offs(assessment)
+    if budget_trade_offs is None or budget_trade_offs.lowest_total_net is None or assessment.offer_total_net is None:
         return None
-    return min(relaxation.lowest_total_net, assessment.offer_total_net)
+    return min(budget_trade_offs.lowest_total_net, assessment.offer_total_net)
 
 
 def budget_gap(assessment: Assessment, cheapest_net: Decimal | None = None) -> Decimal | None:

@@ -55,10 +55,10 @@ def change_currency(project: Project, currency: OfferCurrency | None, catalogue_
 def _converted_budget(budget: Budget, factor: Fraction, currency: str) -> Budget:
     """Return the same budget in another currency, for which its trade-offs still apply."""
     converted: Budget = validated_copy(_converted(budget, factor), currency=currency)
-    concessions = converted.concessions
-    if concessions is None or concessions.currency != budget.currency:
+    trade_offs = converted.concessions
+    if trade_offs is None or trade_offs.currency != budget.currency:
         return converted
-    return validated_copy(converted, concessions=validated_copy(concessions, currency=currency))
+    return validated_copy(converted, concessions=validated_copy(trade_offs, currency=currency))
 
 
 def _unless_catalogue_currency(currency: OfferCurrency | None, catalogue_currency: str | None) -> OfferCurrency | None:

@@ -35,7 +35,7 @@ from wizard.model.values.judgement import Verdict
 from wizard.model.values.text import Text
 from wizard.offer.checks.accepted_warnings import without_waivers
 from wizard.offer.items.lines import PricedLine
-from wizard.project.concessions import without_concession_history
+from wizard.project.trade_offs import without_trade_off_history
 
 _KeyAndLocation = tuple[str, str | None]
 _VENDOR_PRICE_FIELDS = {
@@ -94,7 +94,7 @@ def _without_vendor_data(project: Project, lines: Sequence[PricedLine] = ()) -> 
     terms = _fix_server_prices(project.offer, lines)
     terms = _fix_derived_prices(terms, lines)
     terms = _customer_terms(terms)
-    project = without_concession_history(project)
+    project = without_trade_off_history(project)
     if project.customer_answers is not None:
         project = with_answer(project, "customer_answers", None)
     if project.unnamed_designs:

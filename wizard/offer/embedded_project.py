@@ -10,7 +10,7 @@ from wizard.model.inputs.customer_answers import CustomerAnswers
 from wizard.model.inputs.price_schedule import NO_CHOICES
 from wizard.model.inputs.project import Budget, Project, Revision
 from wizard.model.inputs.revisions import without_revisions
-from wizard.model.inputs.standard import NOTHING_LOWERED, LoweredRules
+from wizard.model.inputs.standard import NO_TRADE_OFFS, TradeOffs
 from wizard.model.results.design import Design
 from wizard.model.sales.offer import Offer
 from wizard.offer.offer_number import with_offer_number
@@ -36,7 +36,7 @@ def project_to_embed(offer: Offer, *, is_report: bool, is_annex: bool) -> Projec
         project = with_offer_number(project, offer.number)
         project = _with_stated_trade_offs(project, _trade_offs_of(offer.sized))
         if not is_sent:  # Without its budget, a search might choose other hardware.
-            project = with_kept_hardware(project, offered_hardware(offer.sized), NOTHING_LOWERED)
+            project = with_kept_hardware(project, offered_hardware(offer.sized), NO_TRADE_OFFS)
     project = _without_tender_answers(project)
     revisions = [_shareable_revision(revision, project.budget) for revision in project.revisions]
     if is_sent:  # Any difference between the two would open as the draft of the next revision.
@@ -57,10 +57,10 @@ def _without_tender_answers(project: Project) -> Project:
     return project.model_copy(update=cleared)
 
 
-def _trade_offs_of(design: Design) -> LoweredRules:
+def _trade_offs_of(design: Design) -> TradeOffs:
     """Return all that is lowered in a design. The customer's view no longer says whether the budget did that."""
     deviations = design.deviations
-    return LoweredRules(
+    return TradeOffs(
         to_economy=tuple(missed.rule for missed in deviations if missed.lowered_to == "economy"),
         to_standard=tuple(missed.rule for missed in deviations if missed.lowered_to == "standard"),
         allows_data_loss=design.replicates_for_budget,
@@ -68,14 +68,14 @@ def _trade_offs_of(design: Design) -> LoweredRules:
     )
 
 
-def _stored_trade_offs(project: Project) -> LoweredRules:
+def _stored_trade_offs(project: Project) -> TradeOffs:
     stored = project.budget.concessions or project.kept_for
     if stored is None or project.budget.net is None:
-        return NOTHING_LOWERED
-    return LoweredRules(stored.waived, stored.reduced, stored.allows_data_loss, stored.drops_backup_copy)
+        return NO_TRADE_OFFS
+    return stored.trade_offs
 
 
-def _with_stated_trade_offs(project: Project, trade_offs: LoweredRules) -> Project:
+def _with_stated_trade_offs(project: Project, trade_offs: TradeOffs) -> Project:
     """Return the project without the budget's amount, and with its trade-offs as requirements that can be changed."""
     preferences = project.preferences
     answers: dict[str, object] = {"budget.net": None, "budget.concessions": None}

@@ -9,13 +9,13 @@ from wizard.engine.hardware_changes.quoted_nodes import designed_topology, possi
 from wizard.engine.requirements.context import Context
 from wizard.model.inputs.design_parts import cluster_parts
 from wizard.model.inputs.project import Project
-from wizard.model.inputs.standard import NOTHING_LOWERED
+from wizard.model.inputs.standard import NO_TRADE_OFFS
 from wizard.model.parts.configuration import NO_HARDWARE, ClusterConfiguration
 from wizard.model.parts.node_group import NodeGroup
 from wizard.model.parts.topology import SHARED_FAMILY, Topology
 from wizard.model.results.change_pricing import SizeFunction
 from wizard.model.results.design import Design
-from wizard.project.stored_hardware import offered_hardware, relaxed_rules, with_kept_hardware
+from wizard.project.stored_hardware import budget_trade_offs_of, offered_hardware, with_kept_hardware
 
 
 class QuotedProject(NamedTuple):
@@ -38,14 +38,14 @@ def offer_quoted_nodes(
         If the servers cannot form the topology.
     """
     before = size(project, context.on, depth="design").chosen if project.can_be_sized else None
-    relaxed = NOTHING_LOWERED if before is None else relaxed_rules(before)
+    trade_offs = NO_TRADE_OFFS if before is None else budget_trade_offs_of(before)
     edit = _main_cluster(before, servers, context)
     nodes, switches = cluster_parts(edit.cluster.key)
     keeps_switches = bool(edit.cluster.switch_sets) and switches.at(project.main_cluster) in project.fixed_parts
 
     def offer_as(topology: Topology) -> QuotedProject:
         hardware = with_quoted_nodes(edit, servers, topology, keeps_switches=keeps_switches).configuration
-        quoted = with_kept_hardware(project, hardware, relaxed, [nodes])
+        quoted = with_kept_hardware(project, hardware, trade_offs, [nodes])
         design = size(quoted, context.on, depth="design").chosen
         assert design is not None  # fixed servers are always evaluated
         return QuotedProject(quoted, design)

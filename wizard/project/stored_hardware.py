@@ -8,7 +8,7 @@ from wizard.model.inputs.answers import validated_copy, with_answers
 from wizard.model.inputs.design_parts import DesignPart, KeptFor, cluster_parts, parts_of
 from wizard.model.inputs.part_requirements import digests_without_workload, requirement_digests
 from wizard.model.inputs.project import Project
-from wizard.model.inputs.standard import LoweredRules
+from wizard.model.inputs.standard import TradeOffs
 from wizard.model.parts.configuration import ClusterConfiguration, Configuration
 from wizard.model.results.design import Design
 
@@ -44,12 +44,12 @@ def release_parts(project: Project, parts: Iterable[DesignPart]) -> Project:
     return validated_copy(project, automatic=automatic, kept_for=kept_for)
 
 
-def relaxed_rules(design: Design) -> LoweredRules:
+def budget_trade_offs_of(design: Design) -> TradeOffs:
     """Return the rules that the budget lowered for a design."""
-    lowered = [missed for missed in design.deviations if missed.cause == "budget"]
-    to_economy = dict.fromkeys(missed.rule for missed in lowered if missed.lowered_to == "economy")
-    to_standard = dict.fromkeys(missed.rule for missed in lowered if missed.lowered_to == "standard")
-    return LoweredRules(
+    for_budget = [missed for missed in design.deviations if missed.cause == "budget"]
+    to_economy = dict.fromkeys(missed.rule for missed in for_budget if missed.lowered_to == "economy")
+    to_standard = dict.fromkeys(missed.rule for missed in for_budget if missed.lowered_to == "standard")
+    return TradeOffs(
         tuple(to_economy),
         tuple(to_standard),
         allows_data_loss=design.replicates_for_budget,
@@ -63,12 +63,12 @@ def offered_hardware(design: Design) -> Configuration:
 
 
 def with_kept_hardware(
-    project: Project, hardware: Configuration, relaxed: LoweredRules, fix: Iterable[DesignPart] = ()
+    project: Project, hardware: Configuration, trade_offs: TradeOffs, fix: Iterable[DesignPart] = ()
 ) -> Project:
     """Return the project with this hardware.
 
     The parts in ``fix`` and those that were fixed stay whatever the answers. The others remain automatic: each keeps
-    this hardware until its own requirements change. ``relaxed`` are the rules that the budget lowered for it.
+    this hardware until its own requirements change. ``trade_offs`` are the rules that the budget lowered for it.
     """
     if project.configuration is not None and project.automatic is None:
         return validated_copy(project, configuration=hardware)
@@ -83,15 +83,13 @@ def with_kept_hardware(
     kept_for = KeptFor(
         requirements={part.name: digests[part.at(main)] for part in automatic if part.at(main) in digests},
         besides_workload={part.name: others[part.at(main)] for part in automatic if part.at(main) in others},
-        waived=relaxed.to_economy,
-        reduced=relaxed.to_standard,
-        drops_backup_copy=relaxed.drops_backup_copy,
-        allows_data_loss=relaxed.allows_data_loss,
         is_chosen=project.kept_for is not None and project.kept_for.is_chosen,
         single_site_cluster=None if is_main_changed else single_site_cluster(project),
     )
     names = tuple(part.name for part in automatic)
-    return validated_copy(project, configuration=hardware, automatic=names, kept_for=kept_for)
+    return validated_copy(
+        project, configuration=hardware, automatic=names, kept_for=kept_for.with_trade_offs(trade_offs)
+    )
 
 
 def with_chosen_hardware(project: Project) -> Project:

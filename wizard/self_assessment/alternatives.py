@@ -29,7 +29,7 @@ from wizard.model.values.faults import InputFault
 from wizard.model.values.money import ZERO
 from wizard.model.values.text import Text
 from wizard.offer.revision_labels import release_hardware
-from wizard.self_assessment.trade_offs import rules_lowered_by_budget
+from wizard.self_assessment.trade_offs import rules_traded_off
 
 _MAX_CHOICES: Final = 3
 _STANDARD_KEYS: Final = ("smaller", "larger")
@@ -94,7 +94,7 @@ def _candidates(pricer: ChangePricer, selected: Alternative) -> list[Alternative
     choices = list(_protection_choices(pricer, selected))
     # Varying the safest choice, not the selected one, gives the same columns whichever is selected.
     safest = choices[-1]
-    if _is_relaxed(selected) or _is_relaxed(safest):  # the budget sets the reserves
+    if _has_trade_offs(selected) or _has_trade_offs(safest):  # the budget sets the reserves
         return choices
     for change in _standard_changes(safest):
         if len(choices) == _MAX_CHOICES:
@@ -143,12 +143,12 @@ def _is_safer(choice: Alternative, other: Alternative) -> bool:
     return other_lost is None or (lost is not None and lost <= other_lost)
 
 
-def _is_relaxed(alternative: Alternative) -> bool:
-    relaxation = alternative.assessment.budget_relaxation
-    if relaxation is not None and relaxation.rules:
+def _has_trade_offs(alternative: Alternative) -> bool:
+    budget_trade_offs = alternative.assessment.budget_relaxation
+    if budget_trade_offs is not None and budget_trade_offs.rules:
         return True
     # Hardware that a click has kept has no relaxation, but still its deviations.
-    return bool(rules_lowered_by_budget(alternative.assessment))
+    return bool(rules_traded_off(alternative.assessment))
 
 
 def _protection_choices(pricer: ChangePricer, selected: Alternative) -> Iterator[Alternative]:

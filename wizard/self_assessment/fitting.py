@@ -17,7 +17,7 @@ def with_new_trade_offs(choice: Alternative, pricer: ChangePricer) -> Alternativ
 
     Hardware that a partner has fixed or priced stays, and so does the extension of existing servers.
     """
-    project = choice.project.with_concessions(None)
+    project = choice.project.with_trade_offs(None)
     if not (is_fixed_or_priced(project) or choice.design.keeps_servers):
         project = without_stored_hardware(project)
     return as_alternative(pricer.price(Change.to(project, choice.key, choice.title)))

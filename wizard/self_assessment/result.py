@@ -23,14 +23,14 @@ from wizard.model.inputs.project import Project
 from wizard.model.labels.names import join_texts, join_with_and
 from wizard.model.results.assessment import Assessment
 from wizard.model.results.change_pricing import Change, ChangePricer, PricedChange, SizeFunction
-from wizard.model.results.concessions import describe_concessions
 from wizard.model.results.design import Design
 from wizard.model.results.server_failure import ServerFailure
+from wizard.model.results.trade_offs import describe_trade_offs
 from wizard.model.sales.offer import Offer
-from wizard.model.sales.self_assessment import Concession, DesignChoice, LowestPrice, PriceEstimate, SelfAssessment
+from wizard.model.sales.self_assessment import DesignChoice, LowestPrice, PricedOption, PriceEstimate, SelfAssessment
 from wizard.model.values.text import Text
-from wizard.project.concessions import changes_scope
 from wizard.project.site_layout import branch_sites, main_layout, main_site_name
+from wizard.project.trade_offs import changes_scope
 from wizard.self_assessment.alternatives import (
     Alternative,
     as_alternative,
@@ -40,7 +40,7 @@ from wizard.self_assessment.alternatives import (
 )
 from wizard.self_assessment.fitting import refit_with_same_protection, with_new_trade_offs
 from wizard.self_assessment.lowest_price import find_lowest, with_budget_for
-from wizard.self_assessment.trade_offs import describe_reserves, list_trade_offs
+from wizard.self_assessment.trade_offs import describe_reserves, everyday_trade_offs
 from wizard.self_assessment.workload import describe_workload
 
 _EVERYDAY_WORDS = {NO_GROWTH: Text("no room for growth")}
@@ -50,7 +50,7 @@ STAGES: Final[tuple[Stage, ...]] = get_args(Stage)
 
 @dataclass(frozen=True, slots=True)
 class SelectableResult:
-    """A self-assessment with the project that each choice and concession leads to, by key."""
+    """A self-assessment with the project that each choice and option leads to, by key."""
 
     result: SelfAssessment
     projects: Mapping[str, Project]
@@ -196,11 +196,11 @@ class _ChoiceSearch:
         if option is None and not selected.can_fit_budget:
             option = self._backup_with_trade_offs() or self._first_budget_way()
         if option is not None:
-            self.result = replace(self.result, concessions=(option,))
+            self.result = replace(self.result, cheaper_options=(option,))
 
-    def _affordable_upgrade(self) -> Concession | None:
+    def _affordable_upgrade(self) -> PricedOption | None:
         """Return the selected choice with fewer trade-offs, if an earlier click has left the money for that."""
-        if not list_trade_offs(self._selected.assessment):
+        if not everyday_trade_offs(self._selected.assessment):
             return None
         better = refit_with_same_protection(self._selected, self._pricer)
         if better is None or not better.fits_budget or better.total_net <= self._selected.total_net:
@@ -211,14 +211,14 @@ class _ChoiceSearch:
     def _estimate(self, other: Alternative) -> PriceEstimate:
         return _offer_for(other, self._offer.date).estimate_against(self._pricer.assessment.budget_net)
 
-    def _fitting_backup(self) -> Concession | None:
+    def _fitting_backup(self) -> PricedOption | None:
         """Return a place for the backups that meets the budget. It comes first, as the page shows it anyway."""
         for place in self._places:
             if place.fits_budget:
                 return self._add_column(replace(place, title=_backup_title(place.title)))
         return None
 
-    def _backup_with_trade_offs(self) -> Concession | None:
+    def _backup_with_trade_offs(self) -> PricedOption | None:
         """Return a cheaper place for the backups that meets the budget together with other servers."""
         for place in self._places:
             if place.total_net >= self._selected.total_net:
@@ -229,12 +229,12 @@ class _ChoiceSearch:
                 return self._add_column(replace(fitted, key=f"fitted-{place.key}", title=title))
         return None
 
-    def _first_budget_way(self) -> Concession | None:
+    def _first_budget_way(self) -> PricedOption | None:
         shown_totals = {choice.estimate.total_net for choice in self.result.choices}
         for way in find_budget_ways(self._pricer):
             change = way.change
             if changes_scope(self._pricer.project, change.project):  # Its click lets the budget choose again.
-                change = self._pricer.price(Change.to(change.project.with_concessions(None), change.key, change.title))
+                change = self._pricer.price(Change.to(change.project.with_trade_offs(None), change.key, change.title))
             if change.design is None or change.total_net in shown_totals:
                 continue
             other = as_alternative(change)
@@ -242,7 +242,7 @@ class _ChoiceSearch:
                 return self._add_column(other, _spell_out(way._replace(change=change), self._offer.sized))
         return None
 
-    def _add_column(self, other: Alternative, details: Text | None = None) -> Concession:
+    def _add_column(self, other: Alternative, details: Text | None = None) -> PricedOption:
         """Return an option that meets the budget. Like every column, it is named by its protection."""
         title = LEVEL_TITLES[achieved_failure_level(other.design)] if other.design.has_nodes else other.title
         conditions = []
@@ -256,15 +256,15 @@ class _ChoiceSearch:
         column = replace(column, title=title, conditions=tuple(conditions))
         return replace(self._add_option(other, details), estimate=column.estimate, column=column)
 
-    def _make_selectable(self, change: PricedChange) -> Concession | None:
+    def _make_selectable(self, change: PricedChange) -> PricedOption | None:
         other = as_alternative(change)
         return None if other is None else self._add_option(other, change.details)
 
-    def _add_option(self, other: Alternative, details: Text | None = None) -> Concession:
+    def _add_option(self, other: Alternative, details: Text | None = None) -> PricedOption:
         self.projects[other.key] = other.project
         # A verdict on the budget needs the option's own margin, so a plain price has none.
         estimate = PriceEstimate(other.total_net, self._offer.currency)
-        return Concession(other.key, other.title, estimate, details, other.design)
+        return PricedOption(other.key, other.title, estimate, details, other.design)
 
 
 def _backup_title(place: Text) -> Text:
@@ -272,7 +272,7 @@ def _backup_title(place: Text) -> Text:
 
 
 def _name_trade_offs(alternative: Alternative) -> Text:
-    return join_with_and(list_trade_offs(alternative.assessment) or [Text("simpler parts")])
+    return join_with_and(everyday_trade_offs(alternative.assessment) or [Text("simpler parts")])
 
 
 def _spell_out(way: BudgetWay, before: Design) -> Text | None:
@@ -326,19 +326,19 @@ def _describe_choice(alternative: Alternative, offer: Offer, budget_net: Decimal
 
 
 def _describe_budget_effect(assessment: Assessment) -> Text | None:
-    relaxation = assessment.budget_relaxation
-    if relaxation is None or assessment.configured is not None:
+    budget_trade_offs = assessment.budget_relaxation
+    if budget_trade_offs is None or assessment.configured is not None:
         return None
-    if relaxation.allows_data_loss:
+    if budget_trade_offs.allows_data_loss:
         return Text("You did not say how much work may be lost, so we accept a little loss to meet your budget.")
-    if relaxation.drops_backup_copy and assessment.chosen is not None:
-        return describe_concessions(assessment.chosen, relaxation)
-    if not list_trade_offs(assessment):
+    if budget_trade_offs.drops_backup_copy and assessment.chosen is not None:
+        return describe_trade_offs(assessment.chosen, budget_trade_offs)
+    if not everyday_trade_offs(assessment):
         return None
-    reveals_cost = any(line.at_cost for line in relaxation.standard_design.bill)
-    if reveals_cost or relaxation.standard_total_net is None:
+    reveals_cost = any(line.at_cost for line in budget_trade_offs.standard_design.bill)
+    if reveals_cost or budget_trade_offs.standard_total_net is None:
         return None
-    usual = PriceEstimate(relaxation.standard_total_net, assessment.currency, assessment.budget_net)
+    usual = PriceEstimate(budget_trade_offs.standard_total_net, assessment.currency, assessment.budget_net)
     if usual.fits:  # The trade-offs are left over from a dearer choice, so the budget is no limit.
         return None
     return Text("The budget limits this design; without that limit, it would cost {price}.", price=usual.price)

@@ -12,7 +12,7 @@ from wizard.model.results.assessment import Assessment
 from wizard.model.results.change_pricing import SizeFunction, feasible_design
 from wizard.model.values.faults import InputFault
 from wizard.project.site_layout import SITE_RPO_PATH, STANDBY_RPO_MINUTES, main_layout
-from wizard.project.stored_hardware import relaxed_rules
+from wizard.project.stored_hardware import budget_trade_offs_of
 
 
 def with_hourly_backups(
@@ -41,7 +41,7 @@ def _costs_no_more(hourly: Assessment, unanswered: Assessment) -> bool:
     if after is None or before is None or after.missed_requirements:
         return False
     # A budget could otherwise pay for the backups with smaller servers.
-    if relaxed_rules(after) != relaxed_rules(before):
+    if budget_trade_offs_of(after) != budget_trade_offs_of(before):
         return False
     if hourly.offer_total_net is None or unanswered.offer_total_net is None:
         return False

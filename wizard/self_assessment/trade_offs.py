@@ -17,7 +17,7 @@ from wizard.project.planning_rules import project_rules
 _RESERVE_RULES: Final = frozenset({"capacity", "headroom", "bays", "nodes", "array"})
 
 
-def rules_lowered_by_budget(assessment: Assessment) -> set[StandardRule]:
+def rules_traded_off(assessment: Assessment) -> set[StandardRule]:
     """Return the rules that the chosen design misses because of the budget.
 
     The design of an offer cannot tell, because the customer's view hides the cause.
@@ -25,15 +25,15 @@ def rules_lowered_by_budget(assessment: Assessment) -> set[StandardRule]:
     design = assessment.chosen
     if design is None:
         return set()
-    relaxation = assessment.budget_relaxation
-    if relaxation is not None and relaxation.standard_design.configuration == design.configuration:
+    budget_trade_offs = assessment.budget_relaxation
+    if budget_trade_offs is not None and budget_trade_offs.standard_design.configuration == design.configuration:
         return set()
     return {deviation.rule for deviation in design.deviations if deviation.cause == "budget"}
 
 
-def list_trade_offs(assessment: Assessment) -> list[Text]:
+def everyday_trade_offs(assessment: Assessment) -> list[Text]:
     """Return what the budget takes from the chosen design, as phrases. The column's title states any data loss."""
-    rules = rules_lowered_by_budget(assessment)
+    rules = rules_traded_off(assessment)
     phrases = []
     if rules & _RESERVE_RULES:
         phrases.append(Text("smaller reserves"))
@@ -48,7 +48,7 @@ def list_trade_offs(assessment: Assessment) -> list[Text]:
 
 def describe_reserves(project: Project, assessment: Assessment, design: Design) -> Text | None:
     """Say how a design differs from the usual one, because of the budget or of its design standard."""
-    if trade_offs := list_trade_offs(assessment):
+    if trade_offs := everyday_trade_offs(assessment):
         return Text("Because of your budget: {what}", what=join_with_and(trade_offs))
     if not design.has_nodes:
         return None

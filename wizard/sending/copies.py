@@ -19,7 +19,7 @@ from wizard.choices.configurator.keeping import keeping_design
 from wizard.model.inputs.answers import validated_copy, with_answers
 from wizard.model.inputs.offer_terms import OfferTerms, OwnPosition, Particulars, Pricing, SizedEdit
 from wizard.model.inputs.project import Project
-from wizard.model.inputs.standard import LoweredRules
+from wizard.model.inputs.standard import TradeOffs
 from wizard.model.parts.configuration import Configuration, components_of, storage_family
 from wizard.model.results.change_pricing import SizeFunction
 from wizard.model.results.line_keys import base_key
@@ -175,8 +175,8 @@ def _following_answers(draft: Project) -> Project:
     hardware = draft.configuration
     if hardware is None or not draft.workload.groups:
         return draft
-    relaxed = LoweredRules() if draft.kept_for is None else draft.kept_for.relaxed
-    return with_kept_hardware(without_stored_hardware(draft), hardware, relaxed)
+    trade_offs = TradeOffs() if draft.kept_for is None else draft.kept_for.trade_offs
+    return with_kept_hardware(without_stored_hardware(draft), hardware, trade_offs)
 
 
 def _stated_values(model: BaseModel, names: Iterable[str]) -> dict[str, Any]:

@@ -25,7 +25,7 @@ from wizard.offer.scope.service_scope import check_text_language
 from wizard.offer.scope.services import with_current_services
 from wizard.persistence import languages
 from wizard.project.answers import validated_copy
-from wizard.project.concessions import with_shown_concessions
+from wizard.project.trade_offs import with_shown_trade_offs
 
 
 def check_sendable(project: Project, offer: Offer) -> None:
@@ -56,7 +56,7 @@ def freeze_revision(project: Project, offer: Offer, language: Language) -> Proje
     number = project.offer.number or offer.number
     currency = offer.assessment.catalogue_currency or offer.currency
     project = with_entered_currency(at_prices_of(project, offer.assessment), currency)
-    project = with_shown_concessions(project, offer.assessment)
+    project = with_shown_trade_offs(project, offer.assessment)
     project = with_current_options(with_current_services(project, offer.sized.configuration), offer)
     project = project.model_copy(update={"offer": validated_copy(project.offer, number=number)})
     revision = Revision(

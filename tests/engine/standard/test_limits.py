@@ -6,7 +6,7 @@ import pytest
 
 from tests.support.engine.equal_vms import plain_project
 from tests.support.engine.projects import make_context
-from wizard.engine.requirements.design_standard import enforced_limits, relaxable_rules
+from wizard.engine.requirements.design_standard import enforced_limits, tradable_rules
 
 
 def limits_of(project):
@@ -90,4 +90,4 @@ def test_a_waived_rule_has_economys_limit_and_a_project_can_change_a_value():
     limits = limits_of(project)
     assert (limits.memory_fill, limits.cpu_fill, limits.restore_hours, limits.nvme) == (Fraction("0.95"), 1, 12, True)
     context = make_context(project)
-    assert "headroom" not in relaxable_rules(context.answers, context.rules)
+    assert "headroom" not in tradable_rules(context.answers, context.rules)

@@ -107,7 +107,7 @@ def test_deleted_file_marks_the_project_as_unsaved(open_window: OpenWindow, path
     assert "mill.rackwright no longer exists" in person.window.view.status.text()
     assert not person.window.close(), "it asks"
     assert person.window.files.save()
-    assert read_project(path).with_concessions(None) == sample.project().with_workload_date(
+    assert read_project(path).with_trade_offs(None) == sample.project().with_workload_date(
         person.session.services.today()
     )
 
@@ -121,7 +121,7 @@ def test_saving_to_a_deleted_folder_prompts_for_a_new_path(open_window: OpenWind
     assert person.window.files.save()
     ((_, lines),) = person.answers.shown_faults
     assert lines[0].endswith("mill.rackwright: No such file or directory")
-    assert read_project(tmp_path / "rescued.json").with_concessions(None) == sample.project().with_workload_date(
+    assert read_project(tmp_path / "rescued.json").with_trade_offs(None) == sample.project().with_workload_date(
         person.session.services.today()
     )
 

@@ -6,12 +6,12 @@ from collections.abc import Sequence
 
 from wizard.choices.alternatives.budget_range import RECOMMENDED, recommended_title
 from wizard.choices.alternatives.designs import Alternative
-from wizard.choices.alternatives.topology_prices import describe_tradeoffs
+from wizard.choices.alternatives.topology_prices import describe_trade_offs_of_topology
 from wizard.choices.results.comparison_rows import comparison_rows
 from wizard.choices.results.decision_rows import DecisionRow, Line, decision_rows
 from wizard.choices.results.design_limits import describe_limits
 from wizard.engine.search.recommendation import describe_drawback
-from wizard.flow.outcome import budget_shortfall, offered_concessions
+from wizard.flow.outcome import budget_shortfall, offered_trade_offs
 from wizard.model.inputs.standard import DEFAULT_STANDARD, STANDARD_LABELS
 from wizard.model.labels.names import join_texts
 from wizard.model.results.side_changes import describe_side_changes
@@ -28,7 +28,7 @@ def column_title(design: Alternative) -> Text:
         text = Text("{name}, recommended") if is_recommended else Text("{name}, without trade-offs")
         return text.filled(name=STANDARD_LABELS[assessment.standard or DEFAULT_STANDARD])
     is_standard = design.compared is not None and design.compared.standard is not None
-    if is_standard and assessment is not None and offered_concessions(assessment):
+    if is_standard and assessment is not None and offered_trade_offs(assessment):
         return Text("{name}, with trade-offs", name=design.name)
     is_default = design.compared is not None and design.compared.standard == DEFAULT_STANDARD
     if is_default and describe_caveat(design) is None and recommended_title(design.change.design) == RECOMMENDED:
@@ -88,7 +88,7 @@ def detail_rows(columns: Sequence[Alternative]) -> list[ComparisonRow]:
 def _describe_changes(column: Alternative, offered: Offer | None) -> Text | None:
     if column.change.details is not None or column.offer is None or offered is None:
         return column.change.details
-    texts = list(describe_tradeoffs(column.offer.sized, offered.sized))
+    texts = list(describe_trade_offs_of_topology(column.offer.sized, offered.sized))
     return join_texts(texts, " ") if texts else None
 
 

@@ -10,7 +10,7 @@ from typing import Final, NamedTuple
 
 from wizard.choices.configurator.keeping import searched_again, size_again
 from wizard.choices.redesign import meets_budget, needs_new_search
-from wizard.flow.outcome import lowest_total, main_site_design, offered_concessions
+from wizard.flow.outcome import lowest_total, main_site_design, offered_trade_offs
 from wizard.model.inputs.answers import with_answers
 from wizard.model.inputs.project import Budget, Project
 from wizard.model.results.assessment import Assessment
@@ -19,7 +19,7 @@ from wizard.model.results.design import Design
 from wizard.model.values.faults import InputFault
 from wizard.model.values.text import Text
 from wizard.offer.scope.services import has_proposed_services
-from wizard.project.concessions import with_shown_concessions
+from wizard.project.trade_offs import with_shown_trade_offs
 
 RECOMMENDED: Final = Text("Recommended")
 CHEAPEST: Final = Text("Minimum for your requirements")
@@ -75,13 +75,17 @@ def range_of(project: Project, pricer: ChangePricer) -> BudgetRange | None:
         return None
     hopeless = with_answers(project, {"budget.net": 1, "budget.currency": pricer.assessment.currency})
     try:
-        relaxation = size_again(hopeless, pricer.size, pricer.on).budget_relaxation
+        budget_trade_offs = size_again(hopeless, pricer.size, pricer.on).budget_relaxation
     except InputFault:
         return None
-    if relaxation is None or relaxation.standard_total_net is None or relaxation.lowest_total_net is None:
+    if (
+        budget_trade_offs is None
+        or budget_trade_offs.standard_total_net is None
+        or budget_trade_offs.lowest_total_net is None
+    ):
         return None
-    cheapest_net = min(relaxation.standard_total_net, relaxation.lowest_total_net)
-    return BudgetRange(relaxation.standard_total_net, cheapest_net, relaxation.standard_design)
+    cheapest_net = min(budget_trade_offs.standard_total_net, budget_trade_offs.lowest_total_net)
+    return BudgetRange(budget_trade_offs.standard_total_net, cheapest_net, budget_trade_offs.standard_design)
 
 
 def price_recommended(pricer: ChangePricer, totals: BudgetRange | None) -> PricedChange | None:
@@ -104,7 +108,7 @@ def price_recommended(pricer: ChangePricer, totals: BudgetRange | None) -> Price
 def _price_full_standard(pricer: ChangePricer) -> PricedChange | None:
     """Return the way back from the trade-offs of a design that has no range of prices, such as an extension."""
     assessment = pricer.assessment
-    if assessment.budget_net is None or not offered_concessions(assessment):
+    if assessment.budget_net is None or not offered_trade_offs(assessment):
         return None
     unlimited = with_answers(pricer.project, {"budget.net": None})
     total = size_again(unlimited, pricer.size, pricer.on).offer_total_net
@@ -115,7 +119,7 @@ def _price_full_standard(pricer: ChangePricer) -> PricedChange | None:
 
 def price_without_trade_offs(pricer: ChangePricer) -> PricedChange | None:
     """Return the recommended design at its card's price, but with the customer's budget; None if it is offered."""
-    if pricer.project.budget.net is None or not offered_concessions(pricer.assessment):
+    if pricer.project.budget.net is None or not offered_trade_offs(pricer.assessment):
         return None
     change = price_recommended(pricer, find_range(pricer))
     return None if change is None else with_other_amount(change, pricer.project.budget, pricer)
@@ -143,12 +147,12 @@ def with_other_amount(priced: PricedChange, budget: Budget, pricer: ChangePricer
     """Return a change with the same design and total, and with the amount of another budget."""
     if priced.project.budget.has_amount_of(budget) or priced.assessment is None:
         return priced
-    project = with_shown_concessions(priced.project, priced.assessment)
-    concessions = project.budget.concessions
-    if concessions is not None:
-        concessions = concessions.model_copy(update={"net": budget.net, "currency": budget.currency})
+    project = with_shown_trade_offs(priced.project, priced.assessment)
+    trade_offs = project.budget.concessions
+    if trade_offs is not None:
+        trade_offs = trade_offs.model_copy(update={"net": budget.net, "currency": budget.currency})
     answers = {"budget.net": budget.net, "budget.currency": budget.currency}
-    project = with_answers(project, answers).with_concessions(concessions)
+    project = with_answers(project, answers).with_trade_offs(trade_offs)
     moved = pricer.price(Change.to(project, priced.key, priced.title))
     return moved if moved.total_net == priced.total_net else priced
 

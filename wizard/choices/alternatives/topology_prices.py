@@ -55,7 +55,7 @@ def price_topology(topology: Topology, sizer: Sizer, pricer: ChangePricer) -> Pr
     if priced.design is None:
         return replace(priced, details=priced.obstacle)
     offered = offered or priced.design
-    texts = [*describe_tradeoffs(priced.design, offered), describe_drawback(priced.design, offered)]
+    texts = [*describe_trade_offs_of_topology(priced.design, offered), describe_drawback(priced.design, offered)]
     if priced.design.storage_system is not None and offered.storage_system is None:
         texts += _describe_avoided_array(topology, pricer.assessment)
     return replace(priced, details=join_texts(dict.fromkeys(filter(None, texts)), " ") if any(texts) else None)
@@ -93,7 +93,7 @@ def _describe_avoided_array(topology: Topology, assessment: Assessment) -> Itera
             yield from (deviation.text for deviation in judged.design.deviations if deviation.rule == "array")
 
 
-def describe_tradeoffs(design: Design, offered: Design) -> Iterator[Text]:
+def describe_trade_offs_of_topology(design: Design, offered: Design) -> Iterator[Text]:
     """Yield what the customer gains or loses with a design in place of the offered one."""
     if not (design.has_nodes and offered.has_nodes) or design.configuration == offered.configuration:
         return
@@ -113,10 +113,10 @@ def describe_tradeoffs(design: Design, offered: Design) -> Iterator[Text]:
     if new.topology is Topology.SINGLE_RAID and old.topology is Topology.SINGLE_ZFS:
         yield Text("It has no checksums, and cannot replicate to a later second node.")
     if new.storage.is_ceph and old.storage.is_ceph:
-        yield from _describe_ceph_tradeoffs(new, old)
+        yield from _describe_ceph_trade_offs(new, old)
 
 
-def _describe_ceph_tradeoffs(new: Design, old: Design) -> Iterator[Text]:
+def _describe_ceph_trade_offs(new: Design, old: Design) -> Iterator[Text]:
     if new.topology is Topology.HCI_CEPH_MESH and old.topology is not Topology.HCI_CEPH_MESH:
         yield Text("Ceph needs no switches, but a further node needs new cabling.")
     elif old.topology is Topology.HCI_CEPH_MESH and new.topology is not Topology.HCI_CEPH_MESH:

@@ -19,7 +19,7 @@ from wizard.model.results.change_pricing import Change, ChangePricer, PricedChan
 from wizard.model.results.design import Design
 from wizard.model.values.text import Text
 from wizard.persistence.rulebook import bundled_rulebook
-from wizard.project.stored_hardware import relaxed_rules
+from wizard.project.stored_hardware import budget_trade_offs_of
 
 BackupItem = Literal["backup", "offsite", "offline"]
 _Answers = Callable[[Project, Design | None], AnswerChanges | None]
@@ -57,7 +57,7 @@ def _is_complete(_before: Design, after: Design) -> bool:
 
 def _keeps_cluster(before: Design, after: Design) -> bool:
     """Return whether a copy leaves the rest alone. A budget would otherwise pay for it with a weaker cluster."""
-    is_same_class = relaxed_rules(before) == relaxed_rules(after)
+    is_same_class = budget_trade_offs_of(before) == budget_trade_offs_of(after)
     return _is_complete(before, after) and is_same_class and _nodes(before) == _nodes(after)
 
 

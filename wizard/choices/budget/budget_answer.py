@@ -27,7 +27,7 @@ from wizard.choices.budget.budget_ways import (
 )
 from wizard.choices.redesign import describe_lost_price
 from wizard.choices.sites.site_savings import describe_weaker_site_recovery
-from wizard.flow.outcome import budget_gap, budget_shortfall, describe_excess, offered_concessions
+from wizard.flow.outcome import budget_gap, budget_shortfall, describe_excess, offered_trade_offs
 from wizard.model.results.assessment import Assessment
 from wizard.model.results.change_pricing import ChangePricer, PricedChange, feasible_design
 from wizard.model.values.text import Text
@@ -76,14 +76,14 @@ def describe_verdict(assessment: Assessment, totals: BudgetRange | None, missing
         return Text("{excess}, but a cheaper design fits", excess=gap)
     if gap is not None:
         return gap
-    concessions = offered_concessions(assessment)
+    trade_offs = offered_trade_offs(assessment)
     is_all_covered = totals is not None and totals.recommended_net <= assessment.budget_net
-    if concessions and not is_all_covered:
+    if trade_offs and not is_all_covered:
         if missing is None:
-            return Text("The budget is sufficient, with {n:trade-off|trade-offs}", n=len(concessions))
+            return Text("The budget is sufficient, with {n:trade-off|trade-offs}", n=len(trade_offs))
         text = Text("The budget is sufficient, with {n:trade-off|trade-offs} and without {services}")
-        return text.filled(n=len(concessions), services=missing)
-    verdict = Text("The budget also covers the recommended design") if concessions else Text("The budget is sufficient")
+        return text.filled(n=len(trade_offs), services=missing)
+    verdict = Text("The budget also covers the recommended design") if trade_offs else Text("The budget is sufficient")
     return verdict if missing is None else Text("{verdict}, without {services}", verdict=verdict, services=missing)
 
 
@@ -98,11 +98,11 @@ def answer_budget(pricer: ChangePricer) -> Iterator[BudgetAnswer]:
         yield BudgetAnswer(is_complete=True)
         return
     is_over_budget = budget_shortfall(assessment) is not None
-    has_concessions = bool(offered_concessions(assessment))
-    may_blame_manufacturer = has_concessions and pricer.project.preferences.vendor is not None
+    has_trade_offs = bool(offered_trade_offs(assessment))
+    may_blame_manufacturer = has_trade_offs and pricer.project.preferences.vendor is not None
     offered = _offered_card(pricer)
     places: _Places = {
-        "recommended": [None] if has_concessions else [],
+        "recommended": [None] if has_trade_offs else [],
         "offered": [offered],
         "cheapest": [None],
         "ways": [None] if is_over_budget or may_blame_manufacturer else [],
@@ -186,7 +186,7 @@ def _keeps_recommended_card(assessment: Assessment, totals: BudgetRange) -> bool
     if totals.recommended_net <= (assessment.budget_net or 0):
         return False  # Fit to budget gives that design.
     can_be_fitted = budget_gap(assessment, totals.cheapest_net) is None
-    return can_be_fitted or bool(offered_concessions(assessment))
+    return can_be_fitted or bool(offered_trade_offs(assessment))
 
 
 def _search_within_budget(

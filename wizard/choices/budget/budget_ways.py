@@ -34,25 +34,25 @@ from wizard.engine.explore.relaxation import (
     relaxation_steps,
 )
 from wizard.engine.pipeline.hard_disk_saving import MEDIUM_KEY, ON_HARD_DISKS, hard_disk_step
-from wizard.flow.outcome import budget_shortfall, main_site_design, offered_concessions
+from wizard.flow.outcome import budget_shortfall, main_site_design, offered_trade_offs
 from wizard.model.inputs.answers import AnswerChanges, get_answer, with_answers
 from wizard.model.inputs.project import Project
 from wizard.model.labels.names import BACKUP_TARGET_LABELS, join_texts
 from wizard.model.results.assessment import Assessment
 from wizard.model.results.change_pricing import Change, ChangePricer, PricedChange, feasible_design
-from wizard.model.results.concessions import DATA_LOSS, describe_concessions
 from wizard.model.results.design import Design
 from wizard.model.results.design_names import design_headline
 from wizard.model.results.scenario import Scenario
 from wizard.model.results.side_changes import describe_side_changes
+from wizard.model.results.trade_offs import DATA_LOSS, describe_trade_offs
 from wizard.model.sales.server_price_changes import describe_changed_price
 from wizard.model.values.faults import InputFault
 from wizard.model.values.text import ENGLISH, Language, Text
 from wizard.persistence.rulebook import bundled_rulebook
-from wizard.project.concessions import holds_concessions
 from wizard.project.planning_rules import project_rules
 from wizard.project.site_layout import SITE_LOSS_PATH, SITE_TARGET_PATHS, main_layout, site_names
 from wizard.project.stored_hardware import release_parts
+from wizard.project.trade_offs import holds_trade_offs
 
 NO_WAY: Final = Text("We found no design within this budget.")
 _MAX_WAYS: Final = 3
@@ -130,8 +130,8 @@ def find_budget_ways(pricer: ChangePricer) -> Iterator[BudgetWay]:
 
 def way_without_manufacturer(pricer: ChangePricer, with_chosen: Assessment) -> Iterator[BudgetWay]:
     """Yield the design from any manufacturer, if it meets the budget with fewer trade-offs than the chosen one's."""
-    concessions = offered_concessions(with_chosen)
-    if pricer.project.preferences.vendor is None or not concessions:
+    trade_offs = offered_trade_offs(with_chosen)
+    if pricer.project.preferences.vendor is None or not trade_offs:
         return
 
     def without_manufacturer(project: Project) -> Project:
@@ -141,9 +141,9 @@ def way_without_manufacturer(pricer: ChangePricer, with_chosen: Assessment) -> I
     priced = pricer.price(Change("any-manufacturer", ANY_MANUFACTURER, without_manufacturer))
     if priced.assessment is None or not _fits(priced, pricer):
         return
-    remaining = offered_concessions(priced.assessment)
-    avoids_data_loss = DATA_LOSS in concessions and DATA_LOSS not in remaining
-    if len(remaining) < len(concessions) or avoids_data_loss:
+    remaining = offered_trade_offs(priced.assessment)
+    avoids_data_loss = DATA_LOSS in trade_offs and DATA_LOSS not in remaining
+    if len(remaining) < len(trade_offs) or avoids_data_loss:
         yield BudgetWay(priced)
 
 
@@ -154,7 +154,7 @@ def _fitting_changes(pricer: ChangePricer, design: Design) -> Iterator[BudgetWay
         yield BudgetWay(fitted)
         yield from way_without_manufacturer(pricer, fitted.assessment or pricer.assessment)
         yield from search.single_ways(list(_keeping_array(pricer.project)))
-        if fitted.assessment is not None and offered_concessions(fitted.assessment):
+        if fitted.assessment is not None and offered_trade_offs(fitted.assessment):
             yield from search.single_ways(_moving_to_hard_disks(pricer.project))
         return  # Any loss would fit together with it, although none is needed.
     tiers = _tiers_of_losses(pricer)
@@ -392,7 +392,7 @@ def _price_fitted(change: Change, pricer: ChangePricer) -> PricedChange:
         is_fitted = meets_budget(priced)
     else:
         # Held trade-offs were chosen for the earlier requirements, so they may be too few or too many.
-        is_fitted = not holds_concessions(priced.project)
+        is_fitted = not holds_trade_offs(priced.project)
     if is_fitted:
         return priced
     return pricer.price(replace(change, apply=lambda _: searched_again(priced.project, pricer.size, pricer.on)))
@@ -423,8 +423,8 @@ def _consequences(way: BudgetWay, project: Project, before: Design) -> Iterator[
     yield from suggest_ha_for_some(way.change, project)
     yield from describe_conditions(way.change, before)
     yield from describe_lost_price(way.change, before)
-    if concessions := describe_concessions(design, None):
-        yield concessions
+    if trade_offs := describe_trade_offs(design, None):
+        yield trade_offs
 
 
 def suggest_ha_for_some(change: PricedChange, before: Project) -> Iterator[Text]:

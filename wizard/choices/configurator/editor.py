@@ -24,7 +24,7 @@ from wizard.flow.sizing import Sizer
 from wizard.model.inputs.design_parts import cluster_parts, part_of_pin
 from wizard.model.inputs.pins import BACKUP_PINS, NODE_PINS
 from wizard.model.inputs.project import Project
-from wizard.model.inputs.standard import LoweredRules
+from wizard.model.inputs.standard import TradeOffs
 from wizard.model.labels.names import TOPOLOGY_LABELS
 from wizard.model.parts.configuration import Configuration, components_of
 from wizard.model.parts.node_group import (
@@ -40,7 +40,7 @@ from wizard.model.results.design import Design
 from wizard.model.sales.selling_price import quantity_edits
 from wizard.model.values.faults import InputFault
 from wizard.model.values.text import Text
-from wizard.project.stored_hardware import offered_hardware, relaxed_rules, with_kept_hardware
+from wizard.project.stored_hardware import budget_trade_offs_of, offered_hardware, with_kept_hardware
 
 _FOLLOWING_PARTS: Final = {
     Cards: Text("network cards"),
@@ -77,7 +77,7 @@ class EditState:
     adjusted: tuple[Text, ...] = ()
     """The kinds of parts without a row that followed from this change."""
     origin: _Origin | None = None
-    relaxed: LoweredRules | None = None
+    trade_offs: TradeOffs | None = None
 
     @property
     def newly_required(self) -> dict[str, Text]:
@@ -177,8 +177,8 @@ class HardwareEditor:
         if sized is None:
             return None
         design = sized.design
-        relaxed = relaxed_rules(design)
-        project = with_kept_hardware(sized.project, offered_hardware(design), relaxed)
+        trade_offs = budget_trade_offs_of(design)
+        project = with_kept_hardware(sized.project, offered_hardware(design), trade_offs)
         values = design_values(design, PinScope.of(design, scope.cluster))
         reason = Text("needed for {asked}", asked=TOPOLOGY_LABELS[topology])
         changed = (name for name in NODE_PINS if name != "topology" and values.get(name) != start.values.get(name))
@@ -191,7 +191,7 @@ class HardwareEditor:
             dict.fromkeys(changed, reason),
             (),
             origin,
-            relaxed,
+            trade_offs,
         )
 
     def check_parts(self, pin: str) -> Iterator[tuple[str, Text | None]]:
@@ -220,9 +220,9 @@ class HardwareEditor:
             design = self.sizer.size(self.project, self.on, depth="design").chosen
         if design is None:
             return EditState(self.project, None, cluster, {})
-        relaxed = relaxed_rules(design)
+        trade_offs = budget_trade_offs_of(design)
         return EditState(
-            self.project, offered_hardware(design), cluster, design_values(design, self.scope), relaxed=relaxed
+            self.project, offered_hardware(design), cluster, design_values(design, self.scope), trade_offs=trade_offs
         )
 
     def _has_hardware_for(self, pin: str) -> bool:
@@ -243,7 +243,7 @@ class HardwareEditor:
             project = with_fixed_quantities(project, self.sizer, self.on)
             before = project.configuration
         assert before is not None
-        assert start.relaxed is not None
+        assert start.trade_offs is not None
         index = self.scope.index_in(before)
         if pin not in changeable_pins(before, index):
             raise InputFault(Text("These parts are owned or belong to a configured server, so they stay."))
@@ -252,14 +252,14 @@ class HardwareEditor:
         own = (pin, _SAME_PART.get(pin))
         required = {name: reason for name, reason in {**start.required, **after.required}.items() if name not in own}
         return EditState(
-            with_hardware(project, before, after.configuration, self.scope, start.relaxed, [part_of_pin(pin, site)]),
+            with_hardware(project, before, after.configuration, self.scope, start.trade_offs, [part_of_pin(pin, site)]),
             after.configuration,
             self.scope.cluster,
             after.values if pin not in BACKUP_PINS else {**start.values, **after.values},
             required,
             tuple(_adjusted_parts(before, after.configuration)),
             _Origin(start, self.scope.cluster, pin, direction),
-            start.relaxed,
+            start.trade_offs,
         )
 
 

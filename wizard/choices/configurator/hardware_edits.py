@@ -42,7 +42,7 @@ from wizard.offer.items.position_edits import (
     position_terms,
     replace_offer_lists,
 )
-from wizard.project.stored_hardware import offered_hardware, relaxed_rules, with_kept_hardware
+from wizard.project.stored_hardware import budget_trade_offs_of, offered_hardware, with_kept_hardware
 
 
 def is_hardware_line(line: OfferLine) -> bool:
@@ -92,7 +92,9 @@ def mark_line_owned(project: Project, line: OfferLine, sizer: Sizer, on: date) -
     changed = change_edit(changed, line.key, quantity=None, sized_quantity=None)
     changed = _with_renamed_keys(changed, _plain_keys(owned, context))
     parts = [*changed_parts(offered_hardware(offered), before), *parts_of_line(target, before)]
-    return with_hardware(changed, before, owned.configuration, PinScope.of(design), relaxed_rules(offered), parts)
+    return with_hardware(
+        changed, before, owned.configuration, PinScope.of(design), budget_trade_offs_of(offered), parts
+    )
 
 
 def parts_marked_owned(project: Project) -> list[Part]:
@@ -126,7 +128,7 @@ def with_fixed_quantities(project: Project, sizer: Sizer, on: date) -> Project:
     project, absorbed = _absorb_quantities(project, design, context)
     project = _with_renamed_keys(project, _plain_keys(absorbed, context))
     parts = changed_parts(offered_hardware(design), absorbed.configuration)
-    return with_kept_hardware(project, absorbed.configuration, relaxed_rules(design), parts)
+    return with_kept_hardware(project, absorbed.configuration, budget_trade_offs_of(design), parts)
 
 
 def _absorb_quantities(project: Project, design: Design, context: Context) -> tuple[Project, Design]:

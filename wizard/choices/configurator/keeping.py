@@ -14,7 +14,7 @@ from wizard.model.inputs.design_parts import BACKUP_PART, DesignPart, cluster_pa
 from wizard.model.inputs.offer_terms import OfferTerms
 from wizard.model.inputs.project import Project
 from wizard.model.inputs.revisions import is_unchanged_since_sent, revision_to_start_from, revision_with_kept_hardware
-from wizard.model.inputs.standard import LoweredRules
+from wizard.model.inputs.standard import TradeOffs
 from wizard.model.labels.pin_table import PINS, hardware_values, main_nodes
 from wizard.model.parts.configuration import Configuration
 from wizard.model.results.assessment import Assessment
@@ -26,28 +26,28 @@ from wizard.model.sales.selling_price import markup_ratio
 from wizard.model.sales.server_shares import has_shares, without_shares
 from wizard.model.values.faults import InputFault
 from wizard.model.values.text import Text
-from wizard.project.concessions import holds_concessions, with_fitted_concessions
 from wizard.project.stored_hardware import (
+    budget_trade_offs_of,
     offered_hardware,
-    relaxed_rules,
     release_parts,
     with_hardware_of,
     with_kept_hardware,
 )
+from wizard.project.trade_offs import holds_trade_offs, with_fitted_trade_offs
 
 
 def keeping_design(project: Project, assessment: Assessment) -> Project:
     """Return the project that keeps the hardware of an assessment's design, if there is one."""
     if (design := assessment.chosen) is None:
         return project
-    return with_kept_hardware(project, offered_hardware(design), relaxed_rules(design))
+    return with_kept_hardware(project, offered_hardware(design), budget_trade_offs_of(design))
 
 
 def keeping_with_catalogue(project: Project, design: Design) -> Project:
     """Return the project that keeps a design's hardware, for which a changed catalogue would search again."""
     if revision_with_kept_hardware(project) is not None:
         return project
-    return with_kept_hardware(project, offered_hardware(design), relaxed_rules(design))
+    return with_kept_hardware(project, offered_hardware(design), budget_trade_offs_of(design))
 
 
 def after_commercial_edit(edited: Project, assessed: Project, assessment: Assessment) -> Project:
@@ -178,8 +178,8 @@ def searched_again(project: Project, size: SizeFunction, on: date) -> Project:
     A budget applies to the whole total, with discounts and further items.
     """
     assessment = size_again(project, size, on)
-    if holds_concessions(project):
-        project = with_fitted_concessions(project, assessment)
+    if holds_trade_offs(project):
+        project = with_fitted_trade_offs(project, assessment)
         if project.configuration is None and not project.revisions:
             return project  # The trade-offs alone give this design, so its parts need not be kept.
     return keeping_design(project, assessment)
@@ -208,7 +208,7 @@ def with_hardware(
     before: Configuration,
     after: Configuration,
     scope: PinScope,
-    relaxed: LoweredRules,
+    trade_offs: TradeOffs,
     fix: Iterable[DesignPart] = (),
 ) -> Project:
     """Return the project with changed hardware, and without the pins that the change contradicts.
@@ -217,7 +217,7 @@ def with_hardware(
     """
     if project.pinned:
         project = _without_contradicted_pins(project, before, after, scope)
-    return with_kept_hardware(project, after, relaxed, fix)
+    return with_kept_hardware(project, after, trade_offs, fix)
 
 
 def _without_contradicted_pins(

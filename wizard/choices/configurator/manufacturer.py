@@ -20,7 +20,7 @@ from wizard.model.sales.lost_prices import whole_server_models
 from wizard.model.values.text import Text
 from wizard.project.manufacturer import with_manufacturer
 from wizard.project.planning_rules import project_rules
-from wizard.project.stored_hardware import offered_hardware, relaxed_rules, release_parts, with_kept_hardware
+from wizard.project.stored_hardware import budget_trade_offs_of, offered_hardware, release_parts, with_kept_hardware
 
 ANY_MANUFACTURER: Final = Text("Any manufacturer")
 
@@ -40,7 +40,7 @@ def _choose(maker: str | None, assessment: Assessment | None, catalogue: Catalog
     staying = _staying_parts(project, maker, assessment)
     if not staying:
         return chosen
-    kept = with_kept_hardware(chosen, hardware, relaxed_rules(design))
+    kept = with_kept_hardware(chosen, hardware, budget_trade_offs_of(design))
     fixed = project.fixed_parts
     others = (part for part in parts_of(hardware) if with_its_servers(part) not in staying)
     return release_parts(kept, (part for part in others if part.at(project.main_cluster) not in fixed))
@@ -124,7 +124,7 @@ def _with_other_servers_released(maker: str, assessment: Assessment, catalogue: 
     models = {servers.model.id for servers in others}
     prices = tuple(price for price in project.offer.server_prices if price.model not in models)
     unpriced = with_answer(with_manufacturer(project, maker, catalogue), "offer.server_prices", prices or None)
-    kept = with_kept_hardware(unpriced, hardware, relaxed_rules(assessment.chosen))
+    kept = with_kept_hardware(unpriced, hardware, budget_trade_offs_of(assessment.chosen))
     return release_parts(kept, map(_part_of, others))
 
 

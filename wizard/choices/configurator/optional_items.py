@@ -16,7 +16,7 @@ from wizard.model.parts.ups import UPS_HEADING
 from wizard.model.results.design import Design
 from wizard.model.results.line_keys import line_keys
 from wizard.model.sales.offer import OfferLine
-from wizard.project.stored_hardware import offered_hardware, relaxed_rules, with_kept_hardware
+from wizard.project.stored_hardware import budget_trade_offs_of, offered_hardware, with_kept_hardware
 
 _WITHDRAWN: dict[str, AnswerChanges] = {
     "backup": {
@@ -73,11 +73,11 @@ def without_optional_item(project: Project, line: OfferLine, sizer: Sizer, on: d
     if item != "ups" and hardware.backup is not None:
         context = change_context(project, sizer.catalogue, sizer.rulebook, on)
         hardware = with_backup(hardware, without_items(hardware.backup, {item}), context)
-    relaxed = relaxed_rules(design)
+    trade_offs = budget_trade_offs_of(design)
     withdrawn = with_answers(project, _WITHDRAWN[item])
     # A second site may need the item whatever the answer says. It stays removed, and the design says what is missed.
-    kept = with_kept_hardware(withdrawn, hardware, relaxed)
+    kept = with_kept_hardware(withdrawn, hardware, trade_offs)
     result = sizer.size(kept, on, depth="design").chosen
     if result is not None and offered_hardware(result).backup != hardware.backup:
-        return with_kept_hardware(withdrawn, hardware, relaxed, [BACKUP_PART])
+        return with_kept_hardware(withdrawn, hardware, trade_offs, [BACKUP_PART])
     return kept

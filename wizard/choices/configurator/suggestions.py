@@ -20,14 +20,14 @@ from wizard.engine.requirements.cluster_requests import requests_of
 from wizard.engine.requirements.context import Context
 from wizard.model.inputs.design_parts import DesignPart, cluster_parts
 from wizard.model.inputs.project import Project
-from wizard.model.inputs.standard import LoweredRules
+from wizard.model.inputs.standard import TradeOffs
 from wizard.model.labels.names import PART_LABELS, join_texts
 from wizard.model.labels.pin_table import describe_pin
 from wizard.model.results.change_pricing import Change, ChangePricer, PricedChange
 from wizard.model.results.design import Design
 from wizard.model.results.findings import Finding
 from wizard.model.values.text import Text
-from wizard.project.stored_hardware import offered_hardware, relaxed_rules, release_parts, with_kept_hardware
+from wizard.project.stored_hardware import budget_trade_offs_of, offered_hardware, release_parts, with_kept_hardware
 
 _MAX_RELEASES_TRIED: Final = 4
 _DESCRIBED_PINS: Final = ("nodes_per_site", "platform", "sockets", "cpu", "memory_per_node", "drives_per_node", "drive")
@@ -48,8 +48,8 @@ class OwnDesign:
         return self.pricer.project
 
     @property
-    def relaxed(self) -> LoweredRules:
-        return relaxed_rules(self.design)
+    def trade_offs(self) -> TradeOffs:
+        return budget_trade_offs_of(self.design)
 
     def _priced(self, change: Change, mends: tuple[Finding, ...] = ()) -> Iterator[PricedChange]:
         """Yield the priced change, unless its design has a blocker."""
@@ -71,7 +71,7 @@ class OwnDesign:
         for number, fix in enumerate(chain(same_topology, find_other_topologies(own, self.context))):
             if fix.configuration == own:
                 continue
-            project = with_hardware(self.project, own, fix.configuration, self.scope, self.relaxed)
+            project = with_hardware(self.project, own, fix.configuration, self.scope, self.trade_offs)
             for priced in self._priced(Change.to(project, f"hardware-{number}", fix.title, fix.details), blockers[:1]):
                 is_fixed = True
                 yield priced
@@ -99,7 +99,7 @@ class OwnDesign:
         if UNWANTED_KEY in findings and hardware.backup is not None:
             backup = without_items(hardware.backup, unwanted_items(hardware, self.context.answers))
             projects[UNWANTED_KEY] = with_kept_hardware(
-                self.project, with_backup(hardware, backup, self.context), self.relaxed
+                self.project, with_backup(hardware, backup, self.context), self.trade_offs
             )
         if IDLE_SERVERS_KEY in findings:
             requests = requests_of(hardware, self.context.answers, self.context.rules)
@@ -125,7 +125,7 @@ class OwnDesign:
         if not chosen or (found := searched_cluster(edit, edit.cluster.topology, _with_totals(chosen, edit))) is None:
             return None
         other = with_searched_cluster(edit, found)
-        project = with_hardware(self.project, own, other.configuration, scope, self.relaxed)
+        project = with_hardware(self.project, own, other.configuration, scope, self.trade_offs)
 
         differences = (
             describe_pin(pin, other.values[pin], other.configuration.parts())

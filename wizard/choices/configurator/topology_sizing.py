@@ -15,7 +15,7 @@ from wizard.model.results.assessment import is_closest_match
 from wizard.model.results.change_pricing import SizeFunction, feasible_design
 from wizard.model.results.design import Design
 from wizard.project.planning_rules import project_rules
-from wizard.project.stored_hardware import offered_hardware, relaxed_rules, release_parts, with_kept_hardware
+from wizard.project.stored_hardware import budget_trade_offs_of, offered_hardware, release_parts, with_kept_hardware
 
 
 class SizedTopology(NamedTuple):
@@ -47,7 +47,7 @@ def size_for_topology(
     if all(get_answer(project, path) is None for path in answers) and scope.role == "main":
         return SizedTopology(yielded, design)
     servers = DesignPart("servers", scope.cluster)
-    fixed = with_kept_hardware(chosen, offered_hardware(design), relaxed_rules(design), [servers])
+    fixed = with_kept_hardware(chosen, offered_hardware(design), budget_trade_offs_of(design), [servers])
     return SizedTopology(fixed, design)
 
 

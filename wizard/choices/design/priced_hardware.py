@@ -15,7 +15,7 @@ from wizard.model.results.change_pricing import Change, ChangePricer, PricedChan
 from wizard.model.results.line_keys import split_key
 from wizard.model.sales.lost_prices import has_entered_prices, main_kind, whole_server_models
 from wizard.model.values.text import Text
-from wizard.project.stored_hardware import offered_hardware, relaxed_rules, with_kept_hardware
+from wizard.project.stored_hardware import budget_trade_offs_of, offered_hardware, with_kept_hardware
 
 
 def lost_priced_parts(project: Project, assessment: Assessment) -> list[Part]:
@@ -43,7 +43,7 @@ def price_way_back(pricer: ChangePricer) -> PricedChange | None:
         lost = _parts_with_lost_prices(project, earlier, hardware)
         for parts in _selections(list(lost)):
             restored = _with_parts_of(earlier, parts, hardware, project.main_cluster)
-            kept = with_kept_hardware(project, restored, relaxed_rules(design))
+            kept = with_kept_hardware(project, restored, budget_trade_offs_of(design))
             details = Text("Return to the parts that you have priced.")
             change = pricer.price(Change.to(kept, "priced-hardware", _title(project, earlier), details))
             if change.design is None:

@@ -24,7 +24,7 @@ from wizard.model.parts.topology import Topology
 from wizard.model.results.bill import NodeSet
 from wizard.model.results.design import ClusterDesign, Design
 from wizard.model.values.text import Text
-from wizard.project.stored_hardware import relaxed_rules
+from wizard.project.stored_hardware import budget_trade_offs_of
 
 _MESH_NODES = 3
 _SWITCHES_IN_A_PAIR = 2
@@ -68,7 +68,7 @@ def _ask_for_switches(_project: Project, _design: Design) -> AnswerChanges:
 
 def _keeps_class(before: Design, after: Design) -> bool:
     """Return whether a budget has not paid for an upgrade by lowering the standard."""
-    return relaxed_rules(after) == relaxed_rules(before)
+    return budget_trade_offs_of(after) == budget_trade_offs_of(before)
 
 
 def _only_adds(before: Design, after: Design) -> bool:

@@ -18,13 +18,13 @@ from wizard.model.labels.names import NETWORK_LABELS, abbreviate_names, join_tex
 from wizard.model.parts.new_servers import new_servers
 from wizard.model.parts.topology import Topology
 from wizard.model.results.assessment import Assessment
-from wizard.model.results.concessions import CONCESSIONS, describe_data_loss, has_slower_drives
 from wizard.model.results.design import ClusterDesign, Design
 from wizard.model.results.design_names import cluster_headline
 from wizard.model.results.loads import Resource, fastest_growth, resource_loads, used_share
 from wizard.model.results.runway import RESOURCE_LABELS
 from wizard.model.results.server_failure import ServerFailure
 from wizard.model.results.site_loss import site_failovers
+from wizard.model.results.trade_offs import TRADE_OFF_PHRASES, describe_data_loss, has_slower_drives
 from wizard.model.values.text import Text
 from wizard.model.values.units import MINUTES_PER_HOUR
 
@@ -32,7 +32,7 @@ _MAIN: Final = ""
 """The key of the main cluster, whose site may have another name in each design."""
 _RESERVE_RULES: Final = {"cores": "headroom", "memory": "headroom", "storage": "capacity"}
 """The rule that a utilisation above its limit already shows."""
-_Lowered = dict[StandardRule, Text]
+_TradeOffReasons = dict[StandardRule, Text]
 """The rules that the budget has lowered, each with the standard's sentence."""
 
 
@@ -95,9 +95,9 @@ def _wording(row: DecisionRow) -> tuple[tuple[str, ...], ...]:
     return tuple(tuple(str(line.text) for line in cell or ()) for cell in row.cells)
 
 
-def _lowered_rules(design: Design, *, of_backup: bool = False) -> _Lowered:
-    lowered = (deviation for deviation in design.deviations if deviation.cause == "budget")
-    return {deviation.rule: deviation.text for deviation in lowered if deviation.is_of_backup == of_backup}
+def _trade_off_reasons(design: Design, *, of_backup: bool = False) -> _TradeOffReasons:
+    trade_offs = (deviation for deviation in design.deviations if deviation.cause == "budget")
+    return {deviation.rule: deviation.text for deviation in trade_offs if deviation.is_of_backup == of_backup}
 
 
 # --- failures and utilisation -----------------------------------------------------------------------------------------
@@ -237,33 +237,33 @@ def _cluster(key: str, limits: Assessment, design: Design, reference: Design) ->
         return
     before = (in_reference or cluster).design
     # Each line takes out the rules that it shows, and the last line names the rest.
-    lowered = _lowered_rules(cluster.design)
+    trade_offs = _trade_off_reasons(cluster.design)
     if key == _MAIN:
-        lowered |= _rules_of_no_cluster(design)
-    yield _headline(cluster, before, lowered)
+        trade_offs |= _rules_of_no_cluster(design)
+    yield _headline(cluster, before, trade_offs)
     is_sata = key == _MAIN and has_slower_drives(design, reference)
-    yield from _node_kinds(cluster, design, lowered, is_sata=is_sata)
-    yield from _slower_networks(cluster.design, before, lowered)
+    yield from _node_kinds(cluster, design, trade_offs, is_sata=is_sata)
+    yield from _slower_networks(cluster.design, before, trade_offs)
     shown = ["subscription"]
     if key == _MAIN and design.has_nodes and not design.is_fleet:
         too_full = (resource for resource, share in _shares(design).items() if share > _limit_of(resource, limits))
         shown += [_RESERVE_RULES[resource] for resource in too_full]
-    others = [rule for rule in CONCESSIONS if rule in lowered and rule not in shown]
+    others = [rule for rule in TRADE_OFF_PHRASES if rule in trade_offs and rule not in shown]
     if others:
-        reasons = join_texts([lowered[rule] for rule in others], " ")
-        yield Line(join_texts([CONCESSIONS[rule] for rule in others]), is_worse=True, reason=reasons)
+        reasons = join_texts([trade_offs[rule] for rule in others], " ")
+        yield Line(join_texts([TRADE_OFF_PHRASES[rule] for rule in others]), is_worse=True, reason=reasons)
 
 
-def _rules_of_no_cluster(design: Design) -> _Lowered:
+def _rules_of_no_cluster(design: Design) -> _TradeOffReasons:
     """Return the lowered rules of shared equipment, such as switches."""
-    of_clusters = {rule for cluster in design.clusters for rule in _lowered_rules(cluster.design)}
-    return {rule: text for rule, text in _lowered_rules(design).items() if rule not in of_clusters}
+    of_clusters = {rule for cluster in design.clusters for rule in _trade_off_reasons(cluster.design)}
+    return {rule: text for rule, text in _trade_off_reasons(design).items() if rule not in of_clusters}
 
 
-def _headline(cluster: ClusterDesign, before: Design, lowered: _Lowered) -> Line:
+def _headline(cluster: ClusterDesign, before: Design, trade_offs: _TradeOffReasons) -> Line:
     own = cluster.design
     shown_rules: tuple[StandardRule, ...] = ("nodes", "zfs", "array")
-    reasons = [lowered.pop(rule) for rule in shown_rules if rule in lowered]
+    reasons = [trade_offs.pop(rule) for rule in shown_rules if rule in trade_offs]
     is_raid = cluster.topology is Topology.SINGLE_RAID
     text = Text("{n:node|nodes} with hardware RAID", n=own.node_count) if is_raid else cluster_headline(own)
     if own.retained_nodes:
@@ -275,14 +275,16 @@ def _headline(cluster: ClusterDesign, before: Design, lowered: _Lowered) -> Line
     return Line(text, loses_cluster or loses_zfs)
 
 
-def _node_kinds(cluster: ClusterDesign, design: Design, lowered: _Lowered, *, is_sata: bool) -> Iterator[Line]:
+def _node_kinds(
+    cluster: ClusterDesign, design: Design, trade_offs: _TradeOffReasons, *, is_sata: bool
+) -> Iterator[Line]:
     """Yield the size and the drives of each kind of node, and then the shared storage."""
 
     def drive_line(drives: Sequence[Text]) -> Line:
         text = join_texts(drives)
         if is_sata:
             text = Text("{name} {detail}", name=text, detail="(SATA)")
-        reason = lowered.pop("drives", None)
+        reason = trade_offs.pop("drives", None)
         return Line(text, is_sata or reason is not None, reason)
 
     counts = Counter[tuple[Text, ...]]()
@@ -306,13 +308,13 @@ def _node_kinds(cluster: ClusterDesign, design: Design, lowered: _Lowered, *, is
         yield Line(Text("shared: {drives}", drives=Text("your storage system")))
 
 
-def _slower_networks(own: Design, before: Design, lowered: _Lowered) -> Iterator[Line]:
+def _slower_networks(own: Design, before: Design, trade_offs: _TradeOffReasons) -> Iterator[Line]:
     for network in own.networks:
         gbps_before = before.known_gbps(network.name) or 0
         if network.speed_known and network.gbps < gbps_before:
             name = Text("Ceph") if network.name == "ceph" else NETWORK_LABELS[network.name]
             text = Text("{name}: {gbps} instead of {before} Gbit/s", name=name, gbps=network.gbps, before=gbps_before)
-            yield Line(text, is_worse=True, reason=lowered.pop("ports", None))
+            yield Line(text, is_worse=True, reason=trade_offs.pop("ports", None))
 
 
 # --- backup, subscription and licences --------------------------------------------------------------------------------
@@ -328,8 +330,8 @@ def _backup(design: Design, reference: Design) -> Iterator[Line]:
         text = Text("With an off-site copy") if copies.offsite else Text("No off-site copy")
         has_fewer_copies = before is not None and copies.offsite < before.offsite
         yield Line(text, has_fewer_copies or design.backup_copy == "dropped")
-    for rule, reason in _lowered_rules(design, of_backup=True).items():
-        yield Line(CONCESSIONS[rule], is_worse=True, reason=reason)
+    for rule, reason in _trade_off_reasons(design, of_backup=True).items():
+        yield Line(TRADE_OFF_PHRASES[rule], is_worse=True, reason=reason)
 
 
 def _subscription(design: Design, reference: Design) -> Iterator[Line]:
@@ -338,7 +340,7 @@ def _subscription(design: Design, reference: Design) -> Iterator[Line]:
         return
     before = subscription_level(reference.configuration) or level
     is_lower = SUBSCRIPTION_LEVELS.index(level) < SUBSCRIPTION_LEVELS.index(before)
-    reason = _lowered_rules(design).get("subscription")
+    reason = _trade_off_reasons(design).get("subscription")
     text = Text("Community, without support") if level == "community" else Text("{name}", name=level.title())
     yield Line(text, is_lower or reason is not None, reason)
 

@@ -18,7 +18,7 @@ from wizard.model.values.faults import InputFault
 from wizard.model.values.text import Language, Text
 from wizard.offer.revision_labels import release_hardware
 from wizard.project.site_layout import main_site_name
-from wizard.project.stored_hardware import relaxed_rules, with_kept_hardware
+from wizard.project.stored_hardware import budget_trade_offs_of, with_kept_hardware
 from wizard.project.stored_names import rename_options
 
 _OWN_PREFERENCES = ("standard", "waived", "reduced", *CLUSTER_PINS, *BACKUP_PINS)
@@ -91,7 +91,7 @@ def keep_option(project: Project, design: Design, name: str) -> Project:
     hardware = design.configuration
     clusters = (part for part in parts_of(hardware) if part != BACKUP_PART)
     # The backup stays automatic, so that every option follows a later answer about it.
-    marked = with_kept_hardware(project, hardware, relaxed_rules(design), clusters)
+    marked = with_kept_hardware(project, hardware, budget_trade_offs_of(design), clusters)
     option = DesignOption(
         name=name, automatic=marked.automatic, kept_for=marked.kept_for, **_stored_fields(project, design)
     )

@@ -10,7 +10,7 @@ from typing import Final, Literal, NamedTuple
 from wizard.choices.redesign import describe_lost_price
 from wizard.choices.sites.site_choices import STANDBY_ROWS, RowKey, RowPrice
 from wizard.choices.sites.site_savings import has_offsite_backup
-from wizard.flow.outcome import budget_shortfall, has_room_for_standard, main_site_design, offered_concessions
+from wizard.flow.outcome import budget_shortfall, has_room_for_standard, main_site_design, offered_trade_offs
 from wizard.model.inputs.answers import get_answer
 from wizard.model.inputs.project import Project
 from wizard.model.labels.names import join_texts, lost_time
@@ -200,7 +200,7 @@ def _price_cell(change: PricedChange) -> RowCell:
     text = Text("{total:estimate}", total=change.total_net)
     if budget_shortfall(assessment) is not None:
         return RowCell(text, Text("over budget"), "blocker")
-    if not offered_concessions(assessment):
+    if not offered_trade_offs(assessment):
         return RowCell(text)
     if has_room_for_standard(assessment):
         return RowCell(text, Text("with trade-offs"))

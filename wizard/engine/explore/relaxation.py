@@ -17,7 +17,7 @@ from wizard.engine.bill.companion_products import OFFLINE_LEVELS
 from wizard.engine.requirements.answers import Answers
 from wizard.engine.requirements.defaults import resolve_answers
 from wizard.model.inputs.project import Project, Site
-from wizard.model.inputs.standard import NOTHING_LOWERED
+from wizard.model.inputs.standard import NO_TRADE_OFFS
 from wizard.model.labels.names import join_labels, join_with_and
 from wizard.model.results.assessment import Assessment
 from wizard.model.results.change_pricing import feasible_design
@@ -47,8 +47,8 @@ class Baseline:
 def build_baseline(project: Project, rulebook: Rulebook, assessment: Assessment) -> Baseline:
     """Return the baseline of a project with its assessment."""
     rules = rulebook.with_changes(project.rules)
-    relaxed_rules = assessment.budget_relaxation.lowered if assessment.budget_relaxation else NOTHING_LOWERED
-    answers = replace(resolve_answers(project, rules, relaxed_rules), budget_net=assessment.budget_net)
+    trade_offs = assessment.budget_relaxation.trade_offs if assessment.budget_relaxation else NO_TRADE_OFFS
+    answers = replace(resolve_answers(project, rules, trade_offs), budget_net=assessment.budget_net)
     return Baseline(project, answers, rules, feasible_design(assessment))
 
 

@@ -50,7 +50,7 @@ def site_key(answers: Answers, plan: BackupPlan | None) -> Hashable:
         offsite="none",
         assumes_backup_copy=False,
         plans_backup_copy=False,
-        relaxed=answers.relaxed._replace(drops_backup_copy=False),
+        trade_offs=answers.trade_offs._replace(drops_backup_copy=False),
     )
     return for_cluster, _backup_key(plan)
 

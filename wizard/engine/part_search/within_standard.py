@@ -71,8 +71,8 @@ def search_closest_to_standard(
             return search(steps[-1]), steps[-1]
         first_failing = bisect_left(steps, True, lo=1, hi=len(undecided), key=lambda limits: not has_design(limits))
         missed = first_failing - 1
-        lowered = (steps[missed].with_rule(undecided[missed], lower) for lower in lower_standards)
-        kept = next(filter(has_design, lowered), steps[missed])
+        trade_offs = (steps[missed].with_rule(undecided[missed], lower) for lower in lower_standards)
+        kept = next(filter(has_design, trade_offs), steps[missed])
         undecided = undecided[missed + 1 :]
     return search(kept), kept
 

@@ -17,7 +17,7 @@ from wizard.engine.search.ranking import (
 )
 from wizard.engine.search.vendor_parts import unpriced_part_ids
 from wizard.model.inputs.project import Project
-from wizard.model.inputs.standard import NOTHING_LOWERED
+from wizard.model.inputs.standard import NO_TRADE_OFFS
 from wizard.model.parts.catalogue import Catalogue
 from wizard.model.results.conversion import in_one_currency
 from wizard.model.values.rulebook import Rulebook
@@ -45,11 +45,11 @@ def evaluation_context(project: Project, catalogue: Catalogue, rulebook: Ruleboo
 def change_context(project: Project, catalogue: Catalogue, rulebook: Rulebook, on: date) -> Context:
     """Return the context in which hardware is changed. Parts without a price of the vendor's follow last."""
     proposer = proposer_for(project, catalogue, rulebook, on)
-    relaxed = NOTHING_LOWERED
+    trade_offs = NO_TRADE_OFFS
     if project.kept_for is not None and project.budget.net is not None:
-        relaxed = project.kept_for.relaxed
+        trade_offs = project.kept_for.trade_offs
     searched = with_possible_pins(project, catalogue) if project.configuration else project
-    answers = resolve_answers(searched, proposer.rules, relaxed)
+    answers = resolve_answers(searched, proposer.rules, trade_offs)
     return build_context(answers, preferring_priced_parts(proposer), Ledger(proposer.rules), on)
 
 

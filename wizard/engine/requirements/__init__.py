@@ -6,7 +6,7 @@
    ``grown_demand.py`` grows them to the end of the planning period.
 3. ``sites.py`` gives each site its role, and ``cluster_requests.py`` makes one request for each cluster. A branch or a
    standby site gets its own ``Answers`` there, so decide whether a new requirement applies to it.
-4. ``design_standard.py`` turns the chosen standard into limits for the workload. ``held_concessions.py`` decides
+4. ``design_standard.py`` turns the chosen standard into limits for the workload. ``held_trade_offs.py`` decides
    whether the trade-offs that were stored for a budget still apply.
 
 A requirement steers the search, but hardware that was chosen by hand never passes through the search. It therefore also

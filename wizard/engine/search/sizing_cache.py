@@ -20,5 +20,5 @@ class SizingCache(Generic[_Result]):
     def get_or_compute(self, answers: Answers, other_inputs: object, compute: Callable[[], _Result]) -> _Result:
         """Return the cached result for these inputs, or compute it."""
         # The first two tell most entries apart, and are quick to compare.
-        key = answers.relaxed, hash(answers.guests), answers, other_inputs
+        key = answers.trade_offs, hash(answers.guests), answers, other_inputs
         return self._results.get_or_compute(key, compute, weight=1 + len(answers.branches))

@@ -60,7 +60,7 @@ def assumed_rpo_reason(topology: Topology, context: Context, owned_nodes: int = 
     answers = context.answers
     if topology not in REPLICATED_TOPOLOGIES or not answers.assumes_no_data_loss:
         return None
-    if calls_for_replication(topology, context, owned_nodes) or answers.relaxed.allows_data_loss:
+    if calls_for_replication(topology, context, owned_nodes) or answers.trade_offs.allows_data_loss:
         return None
     text = ASSUMED_LOSS_REASON.filled(minutes=context.rules("replication.interval_default"))
     return context.reason("replication.interval_minimum", text)

@@ -8,7 +8,7 @@ from datetime import date
 from fractions import Fraction
 from typing import Final, Literal
 
-from wizard.flow.drafts.record import has_recorded_hardware, record_design, with_recorded_concessions
+from wizard.flow.drafts.record import has_recorded_hardware, record_design, with_recorded_trade_offs
 from wizard.model.inputs.design_parts import parts_of
 from wizard.model.inputs.project import Project
 from wizard.model.inputs.shown_design import ProjectFile, ShownDesign
@@ -130,7 +130,7 @@ def continue_draft(sized: ChangePricer, earlier: ShownDesign | None) -> Continue
     if earlier is None or has_recorded_hardware(sized.assessment, earlier):
         return ContinuedDraft(sized.given, sized.assessment)
     # The budget cuts only when it is entered, so even a new design has the earlier trade-offs.
-    project = with_recorded_concessions(sized.given, earlier)
+    project = with_recorded_trade_offs(sized.given, earlier)
     new = ChangePricer(project, sized.sized(project), sized.size, sized.on)
     if has_recorded_hardware(new.assessment, earlier):
         return ContinuedDraft(project, new.assessment)
@@ -145,12 +145,12 @@ def continue_draft(sized: ChangePricer, earlier: ShownDesign | None) -> Continue
 
 def _price_keeping(earlier: ShownDesign, new: ChangePricer) -> PricedChange:
     hardware = earlier.configuration
-    kept = with_kept_hardware(new.given, hardware, earlier.relaxed)
+    kept = with_kept_hardware(new.given, hardware, earlier.trade_offs)
     keeping = new.price(Change.to(kept, "earlier-design", KEEP_EARLIER))
     if has_recorded_hardware(keeping.assessment, earlier):
         return keeping
     # Kept parts give way if they have a blocker. Fixed ones stay, and show it.
-    fixed = with_kept_hardware(new.given, hardware, earlier.relaxed, parts_of(hardware))
+    fixed = with_kept_hardware(new.given, hardware, earlier.trade_offs, parts_of(hardware))
     return new.price(Change.to(fixed, "earlier-design", KEEP_EARLIER))
 
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections import Counter
 
-from wizard.engine.requirements.held_concessions import concessions_apply
+from wizard.engine.requirements.held_trade_offs import trade_offs_apply
 from wizard.model.inputs.project import Project
 from wizard.model.inputs.revisions import NO_REQUIREMENTS, is_unchanged_since_sent
 from wizard.model.inputs.shown_design import ShownDesign
@@ -12,9 +12,9 @@ from wizard.model.parts.catalogue import Subscription
 from wizard.model.parts.configuration import ClusterConfiguration, Configuration, components_of
 from wizard.model.results.assessment import Assessment
 from wizard.model.sales.lost_prices import main_kind
-from wizard.project.concessions import with_shown_concessions
 from wizard.project.planning_rules import project_rules
-from wizard.project.stored_hardware import offered_hardware, relaxed_rules
+from wizard.project.stored_hardware import budget_trade_offs_of, offered_hardware
+from wizard.project.trade_offs import with_shown_trade_offs
 
 
 def record_design(project: Project, assessment: Assessment) -> ShownDesign | None:
@@ -22,19 +22,15 @@ def record_design(project: Project, assessment: Assessment) -> ShownDesign | Non
     design = assessment.chosen
     if design is None or is_unchanged_since_sent(project):
         return None
-    lowered = relaxed_rules(design)
     reveals_cost = any(line.at_cost for line in design.bill)
-    return ShownDesign(
+    record = ShownDesign(
         date=assessment.priced_on,
         total_net=None if reveals_cost else assessment.offer_total_net,
         currency=assessment.currency,
         configuration=offered_hardware(design),
-        waived=lowered.to_economy,
-        reduced=lowered.to_standard,
-        allows_data_loss=lowered.allows_data_loss,
-        drops_backup_copy=lowered.drops_backup_copy,
-        concessions=with_shown_concessions(project, assessment).budget.concessions,
+        concessions=with_shown_trade_offs(project, assessment).budget.concessions,
     )
+    return record.with_trade_offs(budget_trade_offs_of(design))
 
 
 def keeps_record(before: Project, edited: Project) -> bool:
@@ -42,13 +38,13 @@ def keeps_record(before: Project, edited: Project) -> bool:
     return edited.model_copy(update={name: getattr(before, name) for name in NO_REQUIREMENTS}) == before
 
 
-def with_recorded_concessions(project: Project, shown: ShownDesign | None) -> Project:
+def with_recorded_trade_offs(project: Project, shown: ShownDesign | None) -> Project:
     """Return the project with the trade-offs of its record, unless its budget has been converted since."""
     if shown is None or shown.concessions is None:
         return project
-    if not concessions_apply(shown.concessions, project, project_rules(project)):
+    if not trade_offs_apply(shown.concessions, project, project_rules(project)):
         return project
-    return project.with_concessions(shown.concessions)
+    return project.with_trade_offs(shown.concessions)
 
 
 def has_recorded_hardware(assessment: Assessment | None, shown: ShownDesign) -> bool:

@@ -47,7 +47,7 @@ def is_unchanged_since_sent(project: Project) -> bool:
         return False
     asked = project.revisions[-1].asked
     # The program writes the trade-offs and the currency, so they are no change by the user.
-    answers = without_revisions(project).with_concessions(asked.budget.concessions)
+    answers = without_revisions(project).with_trade_offs(asked.budget.concessions)
     return answers.model_copy(update={"catalogue_currency": asked.catalogue_currency}) == asked
 
 

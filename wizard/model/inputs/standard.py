@@ -3,10 +3,12 @@
 from __future__ import annotations
 
 from dataclasses import dataclass, field
-from typing import Annotated, Literal, NamedTuple, get_args
+from operator import not_
+from typing import Annotated, Literal, NamedTuple, Self, get_args
 
 from pydantic import Field
 
+from wizard.model.values.input_model import InputModel
 from wizard.model.values.text import Text
 
 DesignStandard = Literal["economy", "standard", "performance"]
@@ -74,8 +76,8 @@ STANDARD_RULE_LABELS: dict[str, Text] = {
 }
 
 
-class LoweredRules(NamedTuple):
-    """The rules for which the limits of a lower standard apply. A rule in both lists has economy's."""
+class TradeOffs(NamedTuple):
+    """What a design gives up: the rules that have a lower standard's limits. One in both lists has economy's."""
 
     to_economy: tuple[StandardRule, ...] = ()
     to_standard: tuple[StandardRule, ...] = ()
@@ -91,7 +93,35 @@ class LoweredRules(NamedTuple):
         return "standard" if rule in self.to_standard else None
 
 
-NOTHING_LOWERED = LoweredRules()
+NO_TRADE_OFFS = TradeOffs()
+
+
+class StoredTradeOffs(InputModel):
+    """The fields under which a file stores the trade-offs of a budget."""
+
+    waived: Annotated[tuple[StandardRule, ...], Field(max_length=20)] = Field(default=(), exclude_if=not_)
+    """The rules that have the limits of ``economy``."""
+    reduced: Annotated[tuple[StandardRule, ...], Field(max_length=20)] = Field(default=(), exclude_if=not_)
+    """The rules that have the limits of ``standard``."""
+    allows_data_loss: bool = Field(default=False, exclude_if=not_)
+    """Whether the assumed RPO of 0 is given up."""
+    drops_backup_copy: bool = Field(default=False, exclude_if=not_)
+    """Whether the assumed copy of the backups is dropped."""
+
+    @property
+    def trade_offs(self) -> TradeOffs:
+        """The stored trade-offs."""
+        return TradeOffs(self.waived, self.reduced, self.allows_data_loss, self.drops_backup_copy)
+
+    def with_trade_offs(self, trade_offs: TradeOffs) -> Self:
+        """Return the record with these trade-offs."""
+        fields = {
+            "waived": trade_offs.to_economy,
+            "reduced": trade_offs.to_standard,
+            "allows_data_loss": trade_offs.allows_data_loss,
+            "drops_backup_copy": trade_offs.drops_backup_copy,
+        }
+        return self.model_copy(update=fields)
 
 
 @dataclass(frozen=True, slots=True)

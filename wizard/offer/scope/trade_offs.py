@@ -7,9 +7,9 @@ from typing import Final
 
 from wizard.model.inputs.standard import Deviation
 from wizard.model.labels.names import abbreviate_names
-from wizard.model.results.concessions import describe_data_loss
 from wizard.model.results.design import Design
 from wizard.model.results.design_names import cluster_label
+from wizard.model.results.trade_offs import describe_data_loss
 from wizard.model.sales.conditions import KEPT_KEY, SAVING_KEY, Condition, rounded_for_prose
 from wizard.model.sales.lost_prices import has_entered_prices
 from wizard.model.sales.offer import Offer
@@ -73,17 +73,17 @@ def _kept_hardware(offer: Offer) -> Iterator[Condition]:
 
 def _saving(offer: Offer) -> Iterator[Condition]:
     """State what the trade-offs save, if the sizing has compared both designs at the prices of this offer."""
-    relaxation = offer.assessment.budget_relaxation
-    if relaxation is None or not relaxation.standard_total_net or offer.mode != "indication":
+    budget_trade_offs = offer.assessment.budget_relaxation
+    if budget_trade_offs is None or not budget_trade_offs.standard_total_net or offer.mode != "indication":
         return
     if offer.packaged or has_entered_prices(offer.project.offer):
         return
     # A purchase price must never show, and a trade-off with another cause would not end in the other design.
-    if any(line.at_cost for line in (*offer.design.bill, *relaxation.standard_design.bill)):
+    if any(line.at_cost for line in (*offer.design.bill, *budget_trade_offs.standard_design.bill)):
         return
     if any(deviation.cause != "budget" for deviation in offer.design.deviations):
         return
-    net = relaxation.standard_total_net - offer.total_net
+    net = budget_trade_offs.standard_total_net - offer.total_net
     if net > 0:
         net = rounded_for_prose(net)
         amount = Text("They save about {net:estimate} {currency}.", net=net, currency=offer.currency)

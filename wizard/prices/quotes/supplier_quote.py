@@ -41,7 +41,7 @@ from wizard.prices.reading.quotes.accessories import listed_accessories
 from wizard.prices.reading.quotes.contents import is_server_service
 from wizard.prices.reading.server_quote import with_contents
 from wizard.project.quoted_nodes import offer_quoted_nodes
-from wizard.project.stored_hardware import offered_hardware, relaxed_rules, with_kept_hardware
+from wizard.project.stored_hardware import budget_trade_offs_of, offered_hardware, with_kept_hardware
 
 BlockRole = Literal["nodes", "backup", "switches", "cables", "node_service", "backup_service", "item", "unused"]
 ROLE_LABELS: Final[Mapping[BlockRole, Text]] = {
@@ -237,7 +237,7 @@ def with_quote(
             raise InputFault(text.filled(name=block.server.quote.name))
         hardware = changed
         quotes[part.id] = block
-    project = with_kept_hardware(project, hardware, relaxed_rules(design), _fixed_parts(blocks, design))
+    project = with_kept_hardware(project, hardware, budget_trade_offs_of(design), _fixed_parts(blocks, design))
     project = _with_prices(_without_old_prices(project, hardware), evaluate(hardware, context), quotes)
     return _with_items(project, [block.server.quote for block in blocks if block.role == "item"])
 

@@ -41,7 +41,7 @@ def describe_project_changes(before: Project, after: Project) -> tuple[Text, ...
 
 def _answer_changes(before: Project, after: Project) -> Iterator[Text]:
     # The stored trade-offs are no answer. What they change shows in the bill of materials.
-    for name, new in after.with_concessions(before.budget.concessions):
+    for name, new in after.with_trade_offs(before.budget.concessions):
         old = getattr(before, name)
         if name in _IGNORED_FIELDS or old == new:
             continue

@@ -199,7 +199,7 @@ class _Trial:
         return {cluster.key: cluster.topology for cluster in clusters}
 
 
-class _Concessions(NamedTuple):
+class _Allowances(NamedTuple):
     """What a search may give up."""
 
     pins: tuple[str, ...]
@@ -398,7 +398,7 @@ class DesignFitter:
         changes = {"preferences.standard": project.preferences.standard}
         if not project.can_be_sized:
             return _Trial(changes, project)
-        return self._restore(self._run(changes), kept, _Concessions((), topology=True)) or current
+        return self._restore(self._run(changes), kept, _Allowances((), topology=True)) or current
 
     def _answers(self, requirements: Sequence[Requirement], trial: _Trial) -> tuple[Answer, ...]:
         lacks_backup = trial.design is not None and trial.design.lacks_backup
@@ -496,33 +496,33 @@ class DesignFitter:
         return trial
 
     def _meet(self, goal: _Goal, trial: _Trial, goals: Sequence[_Goal], settled: Sequence[_Goal]) -> _Trial | None:
-        """Return the best change for a goal that needs the fewest concessions. The topology is given up last."""
+        """Return the best change for a goal that gives up the least. The topology is given up last."""
         required = (*settled, goal)
         # Conditions that no part meets together must not prevent a fix for this one.
         candidates = self._candidates(goal, trial, (*goals, *settled)) or self._candidates(goal, trial, required)
-        topology_concessions = (False, True) if self._run({}).design else (True,)
+        topology_trade_offs = (False, True) if self._run({}).design else (True,)
         # The bidder's choice of servers never stands in the way of a service or a licence.
         releases = _RELEASES[:1] if goal.condition.subject in (*SERVICE_ITEMS, "licences") else _RELEASES
-        for topology, pins in product(topology_concessions, releases):
-            concessions = _Concessions(pins, topology)
-            trials = self._try_candidates(goal, trial, candidates, concessions)
+        for topology, pins in product(topology_trade_offs, releases):
+            allowances = _Allowances(pins, topology)
+            trials = self._try_candidates(goal, trial, candidates, allowances)
             complete = (tried for tried in trials if all(map(tried.meets, required)))
-            restored = (self._restore(tried, required, concessions) for tried in trials[:_MAX_RESTORED])
+            restored = (self._restore(tried, required, allowances) for tried in trials[:_MAX_RESTORED])
             found = next(filter(None, chain(complete, restored)), None)
             if found is not None:
                 return found
         return None
 
-    def _restore(self, trial: _Trial, required: Sequence[_Goal], concessions: _Concessions) -> _Trial | None:
+    def _restore(self, trial: _Trial, required: Sequence[_Goal], allowances: _Allowances) -> _Trial | None:
         """Add the pins that bring back what a change has lost, such as the port speed of the former servers."""
         lost = next((goal for goal in required if not trial.meets(goal)), None)
         if lost is None:
             return trial
         met = list(filter(trial.meets, required))
-        trials = self._try_candidates(lost, trial, self._candidates(lost, trial, required), concessions)
+        trials = self._try_candidates(lost, trial, self._candidates(lost, trial, required), allowances)
         for tried in trials:
             if all(map(tried.meets, met)):
-                return self._restore(tried, required, concessions)
+                return self._restore(tried, required, allowances)
         return None
 
     def _candidates(self, goal: _Goal, trial: _Trial, wanted: Sequence[_Goal]) -> list[AnswerChanges]:
@@ -532,24 +532,22 @@ class DesignFitter:
         return [] if propose is None else list(propose(goal.condition, situation))
 
     def _try_candidates(
-        self, goal: _Goal, trial: _Trial, candidates: Sequence[AnswerChanges], concessions: _Concessions
+        self, goal: _Goal, trial: _Trial, candidates: Sequence[AnswerChanges], allowances: _Allowances
     ) -> list[_Trial]:
         """Return the trials of those candidates that meet a goal, the best first."""
-        trials = (self._try_candidate(trial, changes, concessions) for changes in candidates)
+        trials = (self._try_candidate(trial, changes, allowances) for changes in candidates)
         successful = [tried for tried in with_checkpoints(trials) if tried is not None and tried.meets(goal)]
         return sorted(successful, key=_rank)
 
-    def _try_candidate(self, trial: _Trial, changes: AnswerChanges, concessions: _Concessions) -> _Trial | None:
+    def _try_candidate(self, trial: _Trial, changes: AnswerChanges, allowances: _Allowances) -> _Trial | None:
         """Size a change. Unless the topology is conceded, it is pinned if the search would leave it."""
-        earlier = {
-            path: value for path, value in trial.changes.items() if path != _TOPOLOGY or not concessions.topology
-        }
-        result = self._run(self._combine(earlier, changes, concessions.pins))
-        if concessions.topology or trial.design is None:
+        earlier = {path: value for path, value in trial.changes.items() if path != _TOPOLOGY or not allowances.topology}
+        result = self._run(self._combine(earlier, changes, allowances.pins))
+        if allowances.topology or trial.design is None:
             return result
         if changed := list(_topology_changes(trial, result)):
             pin = {_TOPOLOGY: trial.design.main_cluster.topology}
-            pinned = self._run(self._combine({**earlier, **pin}, changes, concessions.pins))
+            pinned = self._run(self._combine({**earlier, **pin}, changes, allowances.pins))
             if all(change.adds_switches for change in changed) and result.deviations < pinned.deviations:
                 return result  # The mesh has outgrown the standard.
             result = pinned

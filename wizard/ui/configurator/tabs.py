@@ -10,7 +10,7 @@ from PySide6.QtWidgets import QFrame, QHBoxLayout, QPushButton, QWidget
 
 from wizard.choices.configurator.tabs import OWN_DESIGN, DesignTab, design_tabs, name_other_topology, repeated_standards
 from wizard.choices.results.changes import signed_number
-from wizard.flow.outcome import budget_shortfall, offered_concessions
+from wizard.flow.outcome import budget_shortfall, offered_trade_offs
 from wizard.model.inputs.project import Project
 from wizard.model.results.assessment import Assessment
 from wizard.model.results.change_pricing import PricedChange
@@ -143,4 +143,4 @@ def _remark_on(assessment: Assessment | None) -> str:
         return tr("does not fit")
     if budget_shortfall(assessment) is not None:
         return tr("over budget")
-    return tr("reduced") if offered_concessions(assessment) else ""
+    return tr("reduced") if offered_trade_offs(assessment) else ""

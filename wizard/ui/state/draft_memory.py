@@ -6,7 +6,7 @@ from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
 from wizard.flow.drafts.continuation import KEEP_EARLIER, USE_NEW, ContinuedDraft, HardwareQuestion
-from wizard.flow.drafts.record import has_recorded_hardware, keeps_record, with_recorded_concessions
+from wizard.flow.drafts.record import has_recorded_hardware, keeps_record, with_recorded_trade_offs
 from wizard.model.inputs.project import Project
 from wizard.model.inputs.shown_design import ProjectFile, ShownDesign
 from wizard.project.stored_hardware import with_hardware_of
@@ -45,7 +45,7 @@ class DraftMemory:
         project = self._session.project
         note = self._note
         if note.unedited is not None:
-            project = with_hardware_of(note.unedited, project).with_concessions(note.unedited.budget.concessions)
+            project = with_hardware_of(note.unedited, project).with_trade_offs(note.unedited.budget.concessions)
         return ProjectFile(project, note.shown)
 
     @property
@@ -66,7 +66,7 @@ class DraftMemory:
         """The content of the project's file, once the window has caught up."""
         project, shown = self.stored
         # Scripts read only the project, so it gets the trade-offs too. A self-assessment stores none unasked.
-        return ProjectFile(project if self._session.plain else with_recorded_concessions(project, shown), shown)
+        return ProjectFile(project if self._session.plain else with_recorded_trade_offs(project, shown), shown)
 
     def start_project(self, shown: ShownDesign | None) -> None:
         """Begin with the record of a file that was just opened."""

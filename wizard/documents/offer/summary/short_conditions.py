@@ -6,8 +6,8 @@ from collections.abc import Iterator
 from typing import Final
 
 from wizard.documents.offer.summary.limits import limit_conditions
-from wizard.model.results.concessions import describe_data_loss
 from wizard.model.results.licence_notes import transfer_note
+from wizard.model.results.trade_offs import describe_data_loss
 from wizard.model.sales.conditions import Condition
 from wizard.model.sales.offer import Offer
 from wizard.model.sales.offer_facts import offer_facts

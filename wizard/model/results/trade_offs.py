@@ -4,13 +4,13 @@ from __future__ import annotations
 
 from wizard.model.inputs.standard import StandardRule
 from wizard.model.labels.names import abbreviate_names, join_with_and
-from wizard.model.results.assessment import BudgetRelaxation
+from wizard.model.results.assessment import BudgetTradeOffs
 from wizard.model.results.design import Design
 from wizard.model.values.text import Text
 
 DATA_LOSS = Text("possible data loss (RPO) if a node fails")
 _NO_BACKUP_COPY = Text("no copy of the backups at the second site")
-CONCESSIONS: dict[StandardRule, Text] = {
+TRADE_OFF_PHRASES: dict[StandardRule, Text] = {
     "subscription": Text("less support"),
     "memory": Text("slower memory"),
     "bays": Text("less room for more drives"),
@@ -29,33 +29,35 @@ CONCESSIONS: dict[StandardRule, Text] = {
 }
 
 
-def describe_concessions(
-    design: Design, relaxation: BudgetRelaxation | None, *, meets_budget: bool = True
+def describe_trade_offs(
+    design: Design, budget_trade_offs: BudgetTradeOffs | None, *, meets_budget: bool = True
 ) -> Text | None:
-    """Return what the budget takes from a design. Kept hardware has no ``relaxation`` to compare with.
+    """Return what the budget takes from a design. Kept hardware has no ``budget_trade_offs`` to compare with.
 
     ``meets_budget`` is false if the trade-offs do not suffice, or if the budget would not need them.
     """
-    concessions = list_concessions(design, relaxation)
-    if not concessions:
+    trade_offs = list_trade_offs(design, budget_trade_offs)
+    if not trade_offs:
         return None
     if not meets_budget:
-        return Text("To lower the price: {what}.", what=join_with_and(concessions))
-    return Text("To meet the budget: {what}.", what=join_with_and(concessions))
+        return Text("To lower the price: {what}.", what=join_with_and(trade_offs))
+    return Text("To meet the budget: {what}.", what=join_with_and(trade_offs))
 
 
-def list_concessions(design: Design, relaxation: BudgetRelaxation | None, *, gravest_first: bool = False) -> list[Text]:
+def list_trade_offs(
+    design: Design, budget_trade_offs: BudgetTradeOffs | None, *, gravest_first: bool = False
+) -> list[Text]:
     """Return each thing that the budget takes from a design, as a phrase. A loss of data always comes first."""
     rules = {deviation.rule for deviation in design.deviations if deviation.cause == "budget"}
-    given_up = {rule: text for rule, text in CONCESSIONS.items() if rule in rules}
+    given_up = {rule: text for rule, text in TRADE_OFF_PHRASES.items() if rule in rules}
     if "array" in rules:
-        given_up["array"] = _describe_array(design, relaxation)
+        given_up["array"] = _describe_array(design, budget_trade_offs)
     copy = [_NO_BACKUP_COPY] if design.backup_copy == "dropped" else []
     # The stored results of earlier releases record the loss of data only in the relaxation.
-    loses_data = design.replicates_for_budget or (relaxation is not None and relaxation.allows_data_loss)
+    loses_data = design.replicates_for_budget or (budget_trade_offs is not None and budget_trade_offs.allows_data_loss)
     data_loss = [describe_data_loss(design)] if loses_data else []
-    if relaxation is not None:
-        full = relaxation.standard_design
+    if budget_trade_offs is not None:
+        full = budget_trade_offs.standard_design
         if "drives" in rules and has_slower_drives(design, full):
             given_up["drives"] = Text("SATA instead of NVMe drives")
         if "nodes" in rules and design.node_count < full.node_count:
@@ -80,13 +82,13 @@ def describe_data_loss(design: Design) -> Text:
     return Text("possible data loss (RPO) if a node fails at {sites}", sites=abbreviate_names(names))
 
 
-def _describe_array(design: Design, relaxation: BudgetRelaxation | None) -> Text:
+def _describe_array(design: Design, budget_trade_offs: BudgetTradeOffs | None) -> Text:
     """Name the storage system that the budget leads to. Leaving Ceph is more than a simpler model."""
     clusters = [cluster for cluster in design.configuration.clusters if cluster.array is not None]
-    text = CONCESSIONS["array"]
+    text = TRADE_OFF_PHRASES["array"]
     if any(cluster.array and cluster.array.chassis.part.grade != "data-centre" for cluster in clusters):
         text = Text("a single entry-level storage system")
-    full = () if relaxation is None else relaxation.standard_design.clusters
+    full = () if budget_trade_offs is None else budget_trade_offs.standard_design.clusters
     with_ceph = {cluster.key for cluster in full if cluster.design.storage.is_ceph}
     if any(cluster.key in with_ceph for cluster in clusters):
         return Text("{storage} instead of Ceph", storage=text)

@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from wizard.model.inputs.concession_scope import has_workload_within, sites_digest
-from wizard.model.inputs.project import Concessions, Project, WorkloadTotals
-from wizard.model.inputs.standard import DEFAULT_STANDARD, NOTHING_LOWERED, LoweredRules
+from wizard.model.inputs.project import HeldTradeOffs, Project, WorkloadTotals
+from wizard.model.inputs.standard import DEFAULT_STANDARD, NO_TRADE_OFFS, TradeOffs
+from wizard.model.inputs.trade_off_scope import has_workload_within, sites_digest
 from wizard.model.values.rulebook import Rulebook
 
 
@@ -19,24 +19,22 @@ def has_similar_workload(project: Project, earlier: WorkloadTotals, rules: Ruleb
     return has_workload_within(project, earlier, rules("budget.workload_change"))
 
 
-def concessions_apply(concessions: Concessions, project: Project, rules: Rulebook) -> bool:
+def trade_offs_apply(trade_offs: HeldTradeOffs, project: Project, rules: Rulebook) -> bool:
     """Return whether trade-offs were chosen for the project's budget, and for about its workload."""
-    return project.budget.has_amount_of(concessions) and has_similar_workload(project, concessions.workload, rules)
+    return project.budget.has_amount_of(trade_offs) and has_similar_workload(project, trade_offs.workload, rules)
 
 
-def held_concessions(project: Project, rules: Rulebook) -> LoweredRules | None:
+def held_trade_offs(project: Project, rules: Rulebook) -> TradeOffs | None:
     """Return what the budget lowers whatever the total, or None if the sizing has to search for that."""
     stored = project.budget.concessions
-    if stored is None or not concessions_apply(stored, project, rules):
+    if stored is None or not trade_offs_apply(stored, project, rules):
         return None
     standard = project.preferences.standard or DEFAULT_STANDARD
     if standard == "performance" and stored.standard != "performance":
         # Whoever moves up to Performance wants to see it in full.
-        return NOTHING_LOWERED
+        return NO_TRADE_OFFS
     # A rule can only be lowered to a standard below the project's.
-    return LoweredRules(
+    return stored.trade_offs._replace(
         to_economy=() if standard == "economy" else stored.waived,
         to_standard=stored.reduced if standard == "performance" else (),
-        allows_data_loss=stored.allows_data_loss,
-        drops_backup_copy=stored.drops_backup_copy,
     )
