@@ -23,9 +23,9 @@ from wizard.model.inputs.project import Project
 from wizard.model.values.faults import InputFault
 from wizard.model.values.text import ENGLISH
 from wizard.model.values.units import GIB
-from wizard.prices.parts.described_parts import draft_part
-from wizard.prices.parts.part_drafts import draft_of
-from wizard.prices.quotes.configured_server import ConfiguredServer, draft_chassis, draft_content
+from wizard.prices.parts.described_parts import sketch_part
+from wizard.prices.parts.part_sketches import sketch_of
+from wizard.prices.quotes.configured_server import ConfiguredServer, sketch_chassis, sketch_content
 from wizard.project.desktops import DESKTOP_LABELS, desktop_group
 from wizard.sending.revisions import freeze_revision
 
@@ -189,8 +189,8 @@ def test_delivered_servers_with_a_known_limit_get_cards():
 def test_the_cards_in_a_makers_quote_are_not_bought_again():
     rows = (*CONTENTS, (2, "ThinkSystem NVIDIA L4 24GB PCIe Gen4 Passive GPU"))
     server_quote = quote(count=3, contents=rows)
-    parts = {row.text: draft_content(row.text, server_quote.name, SIZER.catalogue) for row in server_quote.contents}
-    server = ConfiguredServer(server_quote, draft_chassis(server_quote, parts, SIZER.catalogue), parts)
+    parts = {row.text: sketch_content(row.text, server_quote.name, SIZER.catalogue) for row in server_quote.contents}
+    server = ConfiguredServer(server_quote, sketch_chassis(server_quote, parts, SIZER.catalogue), parts)
     design = SIZER.size(with_quoted_nodes(project_of(CAD, pins={}), server, SIZER, DAY), DAY).chosen
     assert (design.blockers, design.gpu.cards) == ((), 6)
     assert [line[0] for line in gpu_lines(design)] == ["nvidia-vgpu-vws"]
@@ -201,13 +201,13 @@ def test_the_cards_in_a_makers_quote_are_not_bought_again():
     [("PNY NVIDIA L40S 48GB GDDR6 PCIe", 48), ("NVIDIA A16 64 GB GPU", 16), ("NVIDIA L40S GPU power cable kit", None)],
 )
 def test_a_description_names_a_card_by_model_and_memory(text, size):
-    draft = draft_part(text, SIZER.catalogue)
+    draft = sketch_part(text, SIZER.catalogue)
     assert (draft and draft.values["size"] // GIB) == size
 
 
 @pytest.mark.parametrize(("group", "part"), [("gpus", "gpu-a16"), ("platforms", "sr630-v4")])
 def test_cards_and_limits_pass_through_the_part_form(group, part):
-    draft = draft_of(SIZER.catalogue.parts[part], group)
+    draft = sketch_of(SIZER.catalogue.parts[part], group)
     assert not draft.errors()
     assert draft.build(part).model_dump() == SIZER.catalogue.parts[part].model_dump(exclude={"price"})
 

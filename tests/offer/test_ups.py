@@ -27,7 +27,7 @@ from wizard.model.values.text import ENGLISH
 from wizard.offer.items.position_edits import change_position
 from wizard.offer.revision_labels import with_next_revision
 from wizard.persistence.projects import project_text
-from wizard.prices.parts.part_drafts import PartDraft
+from wizard.prices.parts.part_sketches import PartSketch
 from wizard.sending.revisions import freeze_revision
 
 pytestmark = pytest.mark.slow
@@ -119,8 +119,8 @@ def test_without_a_sufficient_model_the_ups_is_on_request(ids, reason):
 
 def test_a_model_of_the_partner_is_chosen():
     values = {"vendor": "Acme", "name": "Tower", "va": 2200, "watts": 2000, "half_load_minutes": 15}
-    assert "full_load_minutes" in PartDraft("ups", values | {"full_load_minutes": 20}).errors()
-    model = PartDraft("ups", values | {"full_load_minutes": 5}).build("ups-acme")
+    assert "full_load_minutes" in PartSketch("ups", values | {"full_load_minutes": 20}).errors()
+    model = PartSketch("ups", values | {"full_load_minutes": 5}).build("ups-acme")
     sizer = with_models(*MODELS.values(), model.model_copy(update={"price": MODELS["ups-smt1500"].price}))
     assert ups_lines(offer_of(project_with("UPS"), sizer).design) == [("ups-acme", 1)]
 

@@ -26,7 +26,7 @@ from wizard.model.values.text import ENGLISH
 from wizard.model.values.units import GIB
 from wizard.offer.items.position_edits import change_terms
 from wizard.persistence.projects import read_project
-from wizard.prices.quotes.configured_server import draft_content, node_group
+from wizard.prices.quotes.configured_server import node_group, sketch_content
 from wizard.prices.quotes.supplier_quote import stored_blocks
 from wizard.sending.revisions import freeze_revision
 
@@ -131,7 +131,7 @@ def test_chip_density_is_not_the_size_of_a_module():
 
 @pytest.mark.parametrize("text", ["No BOSS Card", "BOSS blank", "6400MT/s RDIMMs", "Front PERC mechanical parts"])
 def test_settings_of_a_configurator_are_only_listed(text):
-    assert draft_content(text, NAME, SIZER.catalogue) is None
+    assert sketch_content(text, NAME, SIZER.catalogue) is None
 
 
 def test_stored_and_sent_project_keeps_the_server():

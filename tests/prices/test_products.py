@@ -11,8 +11,8 @@ from wizard.model.parts.servers import Server
 from wizard.model.values.text import ENGLISH
 from wizard.persistence.catalogues import bundled_catalogue, read_catalogue, write_catalogue
 from wizard.prices.catalogue.part_edits import change_part
-from wizard.prices.parts.described_parts import draft_part
-from wizard.prices.parts.part_drafts import draft_of
+from wizard.prices.parts.described_parts import sketch_part
+from wizard.prices.parts.part_sketches import sketch_of
 from wizard.prices.price_lists.price_list_import import import_price_list
 from wizard.prices.price_lists.report import price_report_lines
 
@@ -85,7 +85,7 @@ def test_an_id_or_alias_prices_that_part_with_the_stated_data(way):
 def test_the_next_list_changes_prices_and_keeps_corrections():
     first, _, mapping = import_rows(MODULES)
     module = by_number(first)["H-2"]
-    corrected = draft_of(module, "memory").with_values({"mts": 5200, "maximum_watts": 9})
+    corrected = sketch_of(module, "memory").with_values({"mts": 5200, "maximum_watts": 9})
     first = change_part(first, module.id, corrected, DAY, ENGLISH)
     assert first.parts[module.id].assumed == ("typical_watts",)
     dearer = [(*row[:3], row[3] + 100) for row in MODULES]
@@ -137,7 +137,7 @@ def test_an_existing_server_takes_the_options_of_the_maker_in_its_name(name, num
 
 
 def test_a_new_part_from_a_description_has_its_server_maker_and_slot():
-    values = draft_part("BCM57414 2-port 25GbE SFP28 OCP3 adapter", BUNDLED, "Dell").values
+    values = sketch_part("BCM57414 2-port 25GbE SFP28 OCP3 adapter", BUNDLED, "Dell").values
     assert (values["server_maker"], values["slots"]) == ("Dell", ("ocp",))
 
 

@@ -12,7 +12,7 @@ from wizard.model.values.text import ENGLISH
 from wizard.offer.items.position_edits import change_terms
 from wizard.persistence.catalogues import bundled_catalogue
 from wizard.prices.catalogue.part_edits import change_part, edit_part
-from wizard.prices.parts.part_drafts import draft_of
+from wizard.prices.parts.part_sketches import sketch_of
 
 BUNDLED = bundled_catalogue()
 CLASS = BUNDLED.parts["sp6-1u-10n"]
@@ -64,7 +64,7 @@ def test_a_later_list_adds_or_changes_the_manufacturer_and_one_without_it_leaves
 
 def test_a_manufacturer_entered_in_the_catalogue_replaces_the_listed_one():
     catalogue = imported_class("Example Systems")
-    draft = draft_of(catalogue.parts[CLASS.id], "platforms").with_values({"vendor": "Lenovo"})
+    draft = sketch_of(catalogue.parts[CLASS.id], "platforms").with_values({"vendor": "Lenovo"})
     in_form = change_part(catalogue, CLASS.id, draft, DAY, ENGLISH)
     in_table = edit_part(catalogue, CLASS.id, "vendor", "Lenovo", DAY, ENGLISH)
     assert in_form.parts[CLASS.id].makers == in_table.parts[CLASS.id].makers == ("Lenovo",)

@@ -8,7 +8,7 @@ from tests.support.prices.partner_files import WHOLE_QUOTE, read_quote, write_ow
 from wizard.model.parts.price_mapping import PriceMapping
 from wizard.model.values.faults import FileFault
 from wizard.persistence.catalogues import bundled_catalogue
-from wizard.prices.parts.part_drafts import PART_MODELS
+from wizard.prices.parts.part_sketches import PART_MODELS
 from wizard.prices.price_lists.price_list_import import apply_price_list, import_price_list, read_relevant_prices
 from wizard.prices.price_lists.review import with_row_as_new_part, with_row_assigned
 from wizard.prices.quotes.supplier_quote import recognise_block

@@ -12,7 +12,7 @@ from wizard.flow.sizing import bundled_sizer
 from wizard.flow.steps import new_project
 from wizard.model.inputs.project import Project
 from wizard.persistence.projects import plain_project
-from wizard.prices.quotes.configured_server import ConfiguredServer, draft_chassis, draft_content
+from wizard.prices.quotes.configured_server import ConfiguredServer, sketch_chassis, sketch_content
 
 SIZER = bundled_sizer()
 MAIN = "Works"
@@ -298,6 +298,6 @@ def project_with(*names):
     if "configured" not in names:
         return project
     server_quote = quote(count=4)
-    parts = {row.text: draft_content(row.text, server_quote.name, SIZER.catalogue) for row in server_quote.contents}
-    server = ConfiguredServer(server_quote, draft_chassis(server_quote, parts, SIZER.catalogue), parts)
+    parts = {row.text: sketch_content(row.text, server_quote.name, SIZER.catalogue) for row in server_quote.contents}
+    server = ConfiguredServer(server_quote, sketch_chassis(server_quote, parts, SIZER.catalogue), parts)
     return with_quoted_nodes(project, server, SIZER, DAY)

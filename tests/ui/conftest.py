@@ -105,7 +105,7 @@ def open_window(qtbot: QtBot, theme: Theme) -> Iterator[Callable[..., Person]]:
         window.session.shut_down()
         window.files.shut_down()
         window.session.open(window.session.project, None)
-        window.session.drafts.clear()
+        window.session.rejected_inputs.clear()
         window.session.shut_down()
         window.close()
         window.deleteLater()

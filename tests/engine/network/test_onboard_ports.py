@@ -23,7 +23,7 @@ from wizard.model.results.cabling import ONBOARD_CARD
 from wizard.model.results.ports import node_ports
 from wizard.model.values.judgement import Level
 from wizard.model.values.text import ENGLISH
-from wizard.prices.parts.part_drafts import draft_of
+from wizard.prices.parts.part_sketches import sketch_of
 
 SERVER = "sp6-1u-10n"
 OTHER_SERVER = "tower-entry-1s"
@@ -149,7 +149,7 @@ def test_a_backup_server_gets_a_card_only_if_its_links_are_faster_than_the_board
 
 
 def test_a_server_without_onboard_ports_can_be_edited():
-    assert not draft_of(sizer_with(0).catalogue.parts[SERVER], "platforms").errors()
+    assert not sketch_of(sizer_with(0).catalogue.parts[SERVER], "platforms").errors()
 
 
 @pytest.mark.slow

@@ -11,7 +11,7 @@ from wizard.model.parts.catalogue import Platform
 from wizard.model.parts.configuration import components_of
 from wizard.model.parts.node_group import Modules
 from wizard.model.values.units import GIB
-from wizard.prices.parts.described_parts import draft_part
+from wizard.prices.parts.described_parts import sketch_part
 
 SMALL_VMS = {"name": "Small", "count": 3, "vcpus": 2, "memory": "4 GiB", "disk": "60 GiB"}
 LARGE_VMS = {"name": "Large", "count": 24, "vcpus": 16, "memory": "96 GiB", "disk": "60 GiB"}
@@ -90,5 +90,5 @@ def test_a_server_that_follows_a_change_by_hand_respects_the_choice_of_manufactu
 
 
 def test_an_unknown_server_takes_no_limits_from_the_estimated_ones():
-    draft = draft_part("Barebone server 2U, 2x LGA4677, 8x 2.5in NVMe", SIZER.catalogue)
+    draft = sketch_part("Barebone server 2U, 2x LGA4677, 8x 2.5in NVMe", SIZER.catalogue)
     assert draft.values["maximum_memory"] == SIZER.catalogue.parts["st650-v3"].maximum_memory

@@ -7,7 +7,7 @@ from tests.support.prices.server_quotes import quote
 from wizard.flow.offers import make_offer
 from wizard.flow.sizing import bundled_sizer
 from wizard.persistence.projects import read_project
-from wizard.prices.quotes.configured_server import ConfiguredServer, draft_chassis, draft_content
+from wizard.prices.quotes.configured_server import ConfiguredServer, sketch_chassis, sketch_content
 from wizard.prices.quotes.supplier_quote import QuoteBlock, with_quote
 
 SIZER = bundled_sizer()
@@ -15,8 +15,8 @@ SIZER = bundled_sizer()
 
 def recognise(server_quote, catalogue):
     """Return a quote with everything that its texts reveal."""
-    parts = {row.text: draft_content(row.text, server_quote.name, catalogue) for row in server_quote.contents}
-    return ConfiguredServer(server_quote, draft_chassis(server_quote, parts, catalogue), parts)
+    parts = {row.text: sketch_content(row.text, server_quote.name, catalogue) for row in server_quote.contents}
+    return ConfiguredServer(server_quote, sketch_chassis(server_quote, parts, catalogue), parts)
 
 
 def with_quoted_nodes(project, server, sizer, on, topology=None):

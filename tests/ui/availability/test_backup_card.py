@@ -79,7 +79,7 @@ def test_custom_changes_nothing_and_stays_while_a_preset_is_typed(open_window):
     person.fill("backup.keep.yearly", "many")
     person.choose_backup("retention-year")
     assert person.session.project.backup.keep == Keep(daily=7, weekly=4, monthly=12)
-    assert not person.session.drafts
+    assert not person.session.rejected_inputs
     assert person.found(QAbstractButton, "choose-retention-year").isChecked()
 
 

@@ -49,7 +49,7 @@ def test_servers_and_an_array_are_entered_by_keyboard_and_select_no_card(seller)
     assert existing.servers == (Server(name="ProLiant DL380 Gen10", count=3, cores=24, memory=256 * GIB),)
     assert existing.storage == (ExternalStorage(kind="iscsi", usable=12 * 10**12, keep=False),)
     assert seller.found(QPushButton, "way-new").isChecked()
-    assert seller.session.drafts == {}
+    assert seller.session.rejected_inputs == {}
 
 
 def test_a_half_typed_row_survives_another_step_and_new_servers_and_blocks_sending(seller):
@@ -64,7 +64,7 @@ def test_a_half_typed_row_survives_another_step_and_new_servers_and_blocks_sendi
     assert "it is not used yet" in seller.words()
     assert seller.focus() is seller.line("existing.servers.1.cores")
     click(seller, "remove-existing.servers.1")
-    assert (session.drafts, session.project.existing.servers) == ({}, (other,))
+    assert (session.rejected_inputs, session.project.existing.servers) == ({}, (other,))
     seller.fill("existing.servers.0.cores", "")
     seller.go(StepId.SITES)
     assert "a row is incomplete" in str(blocking_problems(session)[0])

@@ -70,7 +70,7 @@ def test_addresses_follow_the_prefix_and_invalid_edits_are_undone(person):
     for invalid_name in ("no name", tool.model.plan.machines[0].name):
         edit_entry(person, "node-2.name", invalid_name)
         assert not tool.write_button.isEnabled()
-        assert tool.error_notice.isVisible() != bool(person.session.drafts)
+        assert tool.error_notice.isVisible() != bool(person.session.rejected_inputs)
         person.press("Ctrl+Z")
         wait_for_tool(tool)
         assert tool.write_button.isEnabled()

@@ -82,7 +82,7 @@ def test_unreadable_input_moves_with_its_row_when_a_choice_changes(person, page)
     person.cell("workload.groups", 2, 2, "many")
     person.go(StepId.EXISTING)
     person.answer_proposal("powered_off", "exclude")
-    assert list(person.session.drafts) == ["workload.groups.1.vcpus"]
+    assert list(person.session.rejected_inputs) == ["workload.groups.1.vcpus"]
 
 
 @pytest.mark.slow

@@ -114,10 +114,14 @@ def test_the_target_price_is_met_to_the_cent_and_an_impossible_one_is_refused(pe
     assert total_text(person) == "99,999.00"
     person.fill("offer.target_price", "99999999")
     type_values(person, "")
-    assert "the sum of the items" in person.session.drafts["offer.target_price"].message
+    assert "the sum of the items" in person.session.rejected_inputs["offer.target_price"].message
     person.fill("offer.target_price", "")
     type_values(person, "")
-    assert (total_text(person), person.session.drafts, person.session.project.offer.positions) == (before, {}, ())
+    assert (total_text(person), person.session.rejected_inputs, person.session.project.offer.positions) == (
+        before,
+        {},
+        (),
+    )
 
 
 def test_costs_leave_the_screen_with_one_switch_and_never_reach_an_export(person, tab):

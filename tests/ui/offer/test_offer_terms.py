@@ -72,7 +72,7 @@ def test_terms_change_the_page_totals_and_the_json_alike(person: Person) -> None
     assert Decimal(after["total_net"]) < Decimal(before["total_net"])
     assert person.session.project.offer.groups[0].title == "Server <b>& =cmd</b>"
     person.press("Ctrl+Z")
-    assert not person.session.drafts
+    assert not person.session.rejected_inputs
     for _ in range(5):
         person.press("Ctrl+Z")
     person.wait()
@@ -104,7 +104,7 @@ def test_a_foreign_currency_needs_code_rate_and_date(person: Person) -> None:
     person.write("20.11.2026")
     person.wait()
     assert person.session.project.offer.currency is not None
-    assert not person.session.drafts
+    assert not person.session.rejected_inputs
     document = assert_totals_match_json(person)
     assert "CHF" in json.dumps(document)
     assert person.price().endswith("CHF")

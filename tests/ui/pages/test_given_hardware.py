@@ -43,7 +43,7 @@ def test_totals_of_physical_cores_lead_to_the_hardware_in_the_open_project(perso
     click(person, "totals-hardware")
     project = person.session.project
     assert (project.title, project.workload.groups, project.preferences.standard) == ("Lot 1", (), "standard")
-    assert (person.window.view.step, person.session.drafts) == (StepId.DESIGN, {})
+    assert (person.window.view.step, person.session.rejected_inputs) == (StepId.DESIGN, {})
 
 
 def test_the_tender_tile_opens_the_tool_on_a_project_with_a_standard(person):

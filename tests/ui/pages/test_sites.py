@@ -200,14 +200,14 @@ def test_a_half_typed_branch_stores_no_vms_and_follows_its_line(open_window):
     person.line("sites:branch.0.vms.memory").setFocus()
     person.write_fields("8", "1 TiB")
     added = session.project.workload.groups[-1]
-    assert (added.count, added.vcpus, added.memory, added.disk, session.drafts) == (2, 4, 8 * 2**30, 2**40, {})
+    assert (added.count, added.vcpus, added.memory, added.disk, session.rejected_inputs) == (2, 4, 8 * 2**30, 2**40, {})
     person.fill("sites:branch.0.vms.vcpus", "0")
     person.found(QRadioButton, "layout-single").setFocus()
     assert person.line("sites:branch.0.vms.vcpus").property("invalid")
     assert not person.line("sites:branch.0.vms.disk").property("invalid")
     assert session.project.workload.groups[-1] == added
     person.click(person.found(QCheckBox, "layout-branches"))
-    assert session.drafts == {}
+    assert session.rejected_inputs == {}
 
 
 def test_branches_fit_the_page_and_each_site_has_one_name(open_window):

@@ -76,7 +76,7 @@ def test_a_budget_is_reformatted_and_an_ambiguous_number_is_rejected(open_window
     person.choose_backup("offsite-server")
     person.fill("backup.offsite_mbps", "1.000")
     assert "“1.000” could mean 1000 or 1: enter one of them" in person.words()
-    assert "backup.offsite_mbps" in person.session.drafts
+    assert "backup.offsite_mbps" in person.session.rejected_inputs
 
 
 @pytest.mark.slow

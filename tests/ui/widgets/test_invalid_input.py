@@ -35,10 +35,10 @@ def test_undo_takes_back_a_later_change_before_an_earlier_typo(typist: Person) -
     typist.fill(GROWTH, "17")
     assert str(session.undo_name) == "Growth per year"
     typist.press("Ctrl+Z")
-    assert (session.project, len(session.drafts)) == (before, 1)
+    assert (session.project, len(session.rejected_inputs)) == (before, 1)
     assert str(session.undo_name) == "vCPU, row 1"
     typist.press("Ctrl+Z")
-    assert (session.drafts, session.undo_name) == ({}, None)
+    assert (session.rejected_inputs, session.undo_name) == ({}, None)
 
 
 @pytest.mark.slow
@@ -52,7 +52,7 @@ def test_an_invalid_discount_leaves_the_one_from_before(person: Person) -> None:
     assert session.project is before
     assert person.line("offer.discount_percent").text() == "120"
     person.press("Backspace")
-    assert (session.project.offer.discount_percent, session.drafts) == (12, {})
+    assert (session.project.offer.discount_percent, session.rejected_inputs) == (12, {})
     person.write("0")
     person.press("Ctrl+Z")
     person.wait()

@@ -85,7 +85,7 @@ def test_a_country_is_chosen_from_the_completer_popup(german: Person) -> None:
     german.rest()
     assert german.session.project.customer.country == "FI"
     assert field.edit.text() == "Finnland"
-    assert not german.session.drafts
+    assert not german.session.rejected_inputs
 
 
 @pytest.mark.slow

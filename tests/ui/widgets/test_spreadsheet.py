@@ -70,7 +70,7 @@ def test_rows_are_sorted_with_unknown_values_last(person: Person) -> None:
     middle = QPoint(header.sectionViewportPosition(iops) + 10, header.height() // 2)
     QTest.mouseDClick(header.viewport(), Qt.MouseButton.LeftButton, Qt.KeyboardModifier.NoModifier, middle)
     assert guest_names(person)[:2] == ["charlie", "echo"]
-    person.session.drafts.drop(f"{GROUPS_PATH}.{guest_names(person).index('delta')}.memory")
+    person.session.rejected_inputs.drop(f"{GROUPS_PATH}.{guest_names(person).index('delta')}.memory")
     for _ in range(3):
         person.press("Ctrl+Z")
     assert guest_names(person)[0] == "delta"
@@ -277,7 +277,7 @@ def test_typed_totals_replace_assumed_applications_without_a_button(open_window)
     groups = person.session.project.workload.groups
     assert sum(group.count for group in groups) == 30
     assert sum(group.count * group.disk for group in groups) == 20 * 1024 * GIB
-    assert not person.session.drafts
+    assert not person.session.rejected_inputs
 
 
 @pytest.mark.slow

@@ -18,7 +18,7 @@ from wizard.model.values.text import Language, Text
 from wizard.offer.items.subscription_prices import LIST_VALID_DAYS, discounted, following_prices, list_amount
 from wizard.prices.currencies import has_bundled_price
 from wizard.prices.parts.articles import server_maker_in, with_part_fields
-from wizard.prices.parts.part_drafts import PartDraft
+from wizard.prices.parts.part_sketches import PartSketch
 from wizard.prices.parts.products import part_id_from
 from wizard.prices.price_lists.price_list_import import with_part_price
 
@@ -223,23 +223,23 @@ def copy_part(catalogue: Catalogue, part_id: str, on: date, language: Language) 
 
 
 def add_part(
-    catalogue: Catalogue, draft: PartDraft, price: Price, on: date, language: Language
+    catalogue: Catalogue, sketch: PartSketch, price: Price, on: date, language: Language
 ) -> tuple[Catalogue, str]:
-    """Return a catalogue with a new part, and the part's id. The draft must have no errors."""
-    stem = part_id_from(draft.values["name"])
+    """Return a catalogue with a new part, and the part's id. The sketch must have no errors."""
+    stem = part_id_from(sketch.values["name"])
     new_id = next(name for n in count(1) if (name := _copy_id(stem, n)) not in catalogue.parts)
     groups = {
         name: tuple(with_part_price(catalogue, part, None) for part in group)
         for name, group in catalogue.groups.items()
     }
-    groups[draft.group] += (draft.with_values({"price": price}).build(new_id),)
+    groups[sketch.group] += (sketch.with_values({"price": price}).build(new_id),)
     return _as_custom_catalogue(catalogue, groups, on, language), new_id
 
 
-def change_part(catalogue: Catalogue, part_id: str, draft: PartDraft, on: date, language: Language) -> Catalogue:
-    """Return a catalogue in which a part has the values of a draft, and keeps its price."""
+def change_part(catalogue: Catalogue, part_id: str, sketch: PartSketch, on: date, language: Language) -> Catalogue:
+    """Return a catalogue in which a part has the values of a sketch, and keeps its price."""
     before = with_part_price(catalogue, catalogue.parts[part_id], None)
-    part = _with_entered_maker(draft.with_values({"price": before.price}).build(part_id), before)
+    part = _with_entered_maker(sketch.with_values({"price": before.price}).build(part_id), before)
     assumed = tuple(name for name in before.assumed if getattr(part, name) == getattr(before, name))
     part = with_part_fields(part, assumed=assumed)
     if isinstance(part, Platform) and isinstance(before, Platform):

@@ -1,1 +1,1 @@
-"""Recognise a described product as a part of the catalogue, or draft a new one."""
+"""Recognise a described product as a part of the catalogue, or sketch a new one."""

@@ -1,4 +1,4 @@
-"""Draft a part from its description: what it states, and what similar parts suggest for the rest."""
+"""Sketch a part from its description: what it states, and what similar parts suggest for the rest."""
 
 from __future__ import annotations
 
@@ -13,8 +13,8 @@ from wizard.model.parts.servers import Server
 from wizard.model.values.equality_cache import EqualityCache
 from wizard.model.values.units import GB, GIB
 from wizard.persistence.hardware import bundled_hardware
-from wizard.prices.parts.part_drafts import PartDraft, cpu_families, draft_of
 from wizard.prices.parts.part_matching import named_gpu, specification_of
+from wizard.prices.parts.part_sketches import PartSketch, cpu_families, sketch_of
 from wizard.prices.parts.products import ClassMatcher
 from wizard.prices.reading.part_attributes import split_bay_groups
 from wizard.prices.reading.part_descriptions import describe_part, model_words
@@ -85,20 +85,20 @@ _KIND_WORDS: Final = {
 """For each list, a word with which the figures of a description are read as those of its kind of part."""
 
 
-def draft_part(text: str, catalogue: Catalogue, maker: str = "") -> PartDraft | None:
+def sketch_part(text: str, catalogue: Catalogue, maker: str = "") -> PartSketch | None:
     """Return what is known about a described product, or None if it is no server part.
 
     The values come from the description, then from a catalogue part that it matches, or else from similar ones.
     """
     described = describe_part(text, maker)
     if (card := named_gpu(described, catalogue)) is not None:
-        return draft_of(card, "gpus").with_values(dict.fromkeys(_IDENTITY_FIELDS))
+        return sketch_of(card, "gpus").with_values(dict.fromkeys(_IDENTITY_FIELDS))
     if described.kind is None or described.unsuitable is not None:
         return None
     group = group_of(described)
     match = ClassMatcher(catalogue).class_of(replace(described, pieces=1, is_configured=False))
     if match is None or (match.generic and group == "platforms"):  # servers of one class differ in their slots
-        return draft_without_class(described, text, catalogue, maker)
+        return sketch_without_class(described, text, catalogue, maker)
     values = _identity(described, text, maker)
     if described.mts is not None:
         values["mts"] = described.mts
@@ -108,17 +108,17 @@ def draft_part(text: str, catalogue: Catalogue, maker: str = "") -> PartDraft | 
         values["slots"] = (described.slot,)
     if group == "cpus":
         values |= {"vendor": match.vendor, "name": match.name}
-    return draft_of(match, group).with_values(dict.fromkeys(_IDENTITY_FIELDS)).with_values(values)
+    return sketch_of(match, group).with_values(dict.fromkeys(_IDENTITY_FIELDS)).with_values(values)
 
 
-def draft_as(group: str, text: str, catalogue: Catalogue, maker: str = "") -> PartDraft:
+def sketch_as(group: str, text: str, catalogue: Catalogue, maker: str = "") -> PartSketch:
     """Return a product as a part of the list that the user has chosen. Only a description of that kind is used."""
     for words in (text, f"{_KIND_WORDS.get(group, '')} {text}"):
         described = replace(describe_part(words, maker), unsuitable=None, pieces=1, is_configured=False)
         if described.kind is not None and group_of(described) == group:
-            draft = draft_without_class(described, text, catalogue, maker)
-            return draft if words == text else draft.with_values({"server_maker": None})
-    return PartDraft(group, {"vendor": maker or "generic", "name": " ".join(text.split())[:120]})
+            sketch = sketch_without_class(described, text, catalogue, maker)
+            return sketch if words == text else sketch.with_values({"server_maker": None})
+    return PartSketch(group, {"vendor": maker or "generic", "name": " ".join(text.split())[:120]})
 
 
 def group_of(described: PartDescription) -> str:
@@ -134,23 +134,23 @@ def _identity(described: PartDescription, text: str, maker: str) -> dict[str, An
     return values
 
 
-def draft_without_class(described: PartDescription, text: str, catalogue: Catalogue, maker: str = "") -> PartDraft:
+def sketch_without_class(described: PartDescription, text: str, catalogue: Catalogue, maker: str = "") -> PartSketch:
     """Return a server part as described. What comes from similar parts is listed in its field ``assumed``."""
     group = group_of(described)
-    draft = PartDraft(group).with_values(_identity(described, text, maker))
+    sketch = PartSketch(group).with_values(_identity(described, text, maker))
     stated = _stated_values(described, text)
     if group == "platforms":
-        return _with_platform_values(draft, described, text, catalogue)
+        return _with_platform_values(sketch, described, text, catalogue)
     if group == "cpus":
         known = {name: value for name, value in stated.items() if value is not None}
-        return draft.with_values(_cpu_values(described, text, catalogue) | known)
+        return sketch.with_values(_cpu_values(described, text, catalogue) | known)
     similar = most_similar(described, catalogue)
     borrowed = {
         name: getattr(similar, name) for name in _BORROWED_FIELDS if hasattr(similar, name) and group != "cables"
     }
     inferred = (field for name, field in _INFERRED_FIELDS.items() if name in described.inferred and stated.get(field))
     values = {**stated, **borrowed, "assumed": (*inferred, *borrowed) or None}
-    return replace(draft, doubtful=_open_fields(group, described)).with_values(values)
+    return replace(sketch, doubtful=_open_fields(group, described)).with_values(values)
 
 
 def _open_fields(group: str, described: PartDescription) -> tuple[str, ...]:
@@ -269,7 +269,9 @@ def _cpu_values(described: PartDescription, text: str, catalogue: Catalogue) -> 
     return values
 
 
-def _with_platform_values(draft: PartDraft, described: PartDescription, text: str, catalogue: Catalogue) -> PartDraft:
+def _with_platform_values(
+    sketch: PartSketch, described: PartDescription, text: str, catalogue: Catalogue
+) -> PartSketch:
     """Add what the description states, what is known of the model, and what servers with its socket have."""
     values = _shared_by_variants(described, catalogue)
     model = bundled_hardware().model(_SERVER.model_copy(update={"name": text}))
@@ -281,12 +283,12 @@ def _with_platform_values(draft: PartDraft, described: PartDescription, text: st
     known_families = set(cpu_families(catalogue))
     known_families |= {generation.family or "" for generation in bundled_hardware().generations}
     families = sorted(name for name in known_families if name and name.partition("-")[0] == described.socket)
-    draft = replace(draft.with_values(values), doubtful=() if "rack_units" in values else ("rack_units",))
+    sketch = replace(sketch.with_values(values), doubtful=() if "rack_units" in values else ("rack_units",))
     if "cpu_families" in values:
-        return draft
+        return sketch
     # A description names the socket, but not which generations the board supports.
     doubtful = ("cpu_families",) if len(families) > 1 else ()
-    return replace(with_cpu_families(draft, tuple(families), catalogue), doubtful=(*draft.doubtful, *doubtful))
+    return replace(with_cpu_families(sketch, tuple(families), catalogue), doubtful=(*sketch.doubtful, *doubtful))
 
 
 def _stated_of_server(described: PartDescription, text: str) -> dict[str, Any]:
@@ -318,7 +320,7 @@ def _stated_bays(described: PartDescription, text: str) -> tuple[dict[str, Any],
 def _shared_by_variants(described: PartDescription, catalogue: Catalogue) -> dict[str, Any]:
     """Return what all catalogue servers of the described model have in common; their drive bays may differ."""
     variants = [
-        draft_of(server, "platforms")
+        sketch_of(server, "platforms")
         .with_values(dict.fromkeys((*_IDENTITY_FIELDS, "name", "bays", "sata_ports")))
         .values
         for server in catalogue.platforms
@@ -328,14 +330,14 @@ def _shared_by_variants(described: PartDescription, catalogue: Catalogue) -> dic
     return {name: value for name, value in first.items() if all(other.get(name) == value for other in variants)}
 
 
-def with_cpu_families(draft: PartDraft, families: tuple[str, ...], catalogue: Catalogue) -> PartDraft:
-    """Return a server's draft with processor families, and the lowest limits of the servers that take them."""
+def with_cpu_families(sketch: PartSketch, families: tuple[str, ...], catalogue: Catalogue) -> PartSketch:
+    """Return a server's sketch with processor families, and the lowest limits of the servers that take them."""
     # The limits of the servers that only complete a manufacturer's range are estimates, so they are not passed on.
     references = (server for server in catalogue.platforms if not server.maker_only)
     similar = [server for server in references if set(families) & set(server.cpu_families)]
     values: dict[str, Any] = {"cpu_families": families or None}
     if similar:
-        sockets = draft.values.get("sockets", 1)
+        sockets = sketch.values.get("sockets", 1)
         values |= {
             name: min(getattr(server, name) for server in similar) for name in ("memory_type", "channels_per_socket")
         }
@@ -343,7 +345,7 @@ def with_cpu_families(draft: PartDraft, families: tuple[str, ...], catalogue: Ca
             values[name] = sockets * min(getattr(server, name) // server.sockets for server in similar)
         alike = [server for server in similar if server.sockets == sockets] or similar
         values["board_watts"] = max(server.board_watts for server in alike)
-    unstated = {name: value for name, value in values.items() if name not in draft.values}
-    return draft.with_values(
+    unstated = {name: value for name, value in values.items() if name not in sketch.values}
+    return sketch.with_values(
         {**unstated, "assumed": tuple(name for name in unstated if name != "cpu_families") or None}
     )

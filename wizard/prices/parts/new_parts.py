@@ -14,8 +14,8 @@ from wizard.model.parts.price_mapping import PriceMapping
 from wizard.model.values.faults import InputFault
 from wizard.model.values.text import Text
 from wizard.prices.parts.articles import product_name, row_key, server_maker_in
-from wizard.prices.parts.described_parts import draft_as, draft_without_class, most_similar
-from wizard.prices.parts.part_drafts import PartDraft, parse_field
+from wizard.prices.parts.described_parts import most_similar, sketch_as, sketch_without_class
+from wizard.prices.parts.part_sketches import PartSketch, parse_field
 from wizard.prices.parts.products import part_id_from
 from wizard.prices.reading.part_descriptions import describe_part
 
@@ -59,19 +59,19 @@ def is_single_part(described: PartDescription) -> bool:
 
 
 class NewParts:
-    """Drafts the new parts among some rows."""
+    """Sketches the new parts among some rows."""
 
     def __init__(self, catalogue: Catalogue, mapping: PriceMapping, rows: Iterable[PriceRow]) -> None:
         self._catalogue = catalogue
         self._mapping = mapping
-        drafts = ((row.number, draft_row(row, catalogue, mapping.kinds.get(row_key(row)))) for row in rows)
-        self._drafts = {number: draft for number, draft in drafts if draft is not None}
+        sketches = ((row.number, sketch_row(row, catalogue, mapping.kinds.get(row_key(row)))) for row in rows)
+        self._drafts = {number: sketch for number, sketch in sketches if sketch is not None}
 
-    def described(self, row: PriceRow) -> PartDraft | None:
+    def described(self, row: PriceRow) -> PartSketch | None:
         """Return a row's part as the list describes it; None if it is no part."""
         return self._drafts.get(row.number)
 
-    def completed(self, row: PriceRow) -> PartDraft:
+    def completed(self, row: PriceRow) -> PartSketch:
         """Return a row's part with the user's answers; a text is read as the field requires.
 
         Raises
@@ -79,22 +79,22 @@ class NewParts:
         InputFault
             If a text is no value of its field.
         """
-        draft = self._drafts[row.number]
+        sketch = self._drafts[row.number]
         answers = self._mapping.part_data.get(row_key(row), {})
         try:
             values = {
-                name: parse_field(draft.model, name, value) if isinstance(value, str) else value
+                name: parse_field(sketch.model, name, value) if isinstance(value, str) else value
                 for name, value in answers.items()
             }
         except InputFault as fault:
             raise InputFault(Text("{part}: {fault}", part=row_key(row), fault=fault.faults[0])) from None
-        return draft.with_answers(values) if values else draft
+        return sketch.with_answers(values) if values else sketch
 
     @cached_property
     def _server_values(self) -> dict[str, set[str]]:
         """The processor families and memory types that any server takes, be it in the catalogue or in the list."""
-        drafts = (draft.values for draft in self._drafts.values() if draft.group == "platforms")
-        servers = [*map(dict, self._catalogue.platforms), *drafts]
+        sketches = (sketch.values for sketch in self._drafts.values() if sketch.group == "platforms")
+        servers = [*map(dict, self._catalogue.platforms), *sketches]
         return {
             "cpus": {family for server in servers for family in server.get("cpu_families", ())},
             "memory": {server.get("memory_type", "") for server in servers},
@@ -104,10 +104,10 @@ class NewParts:
         """Return whether a design could use a row's part, so that its missing data is worth a question."""
         if row_key(row) in self._mapping.kinds:
             return True
-        draft = self._drafts[row.number]
-        if draft.group == "cpus":
-            return draft.values.get("family") in self._server_values["cpus"]
-        if draft.group == "memory":
+        sketch = self._drafts[row.number]
+        if sketch.group == "cpus":
+            return sketch.values.get("family") in self._server_values["cpus"]
+        if sketch.group == "memory":
             described = describe_part(row.text, row.maker)
             words = {word for word in (described.generation, described.module) if word}
             return any(words <= set(name.split()) for name in self._server_values["memory"])
@@ -115,30 +115,30 @@ class NewParts:
 
     def part(self, row: PriceRow, taken: Container[str]) -> Part:
         """Return a complete row's part, with the price of the most similar part to judge its own by."""
-        draft = self.completed(row)
-        part_id = part_id_from(draft.values["name"])
+        sketch = self.completed(row)
+        part_id = part_id_from(sketch.values["name"])
         if part_id in taken or part_id in self._catalogue.parts:
             part_id += f"-{zlib.crc32(row_key(row).encode()):08x}"
         similar = None
         if row_key(row) not in self._mapping.kinds:
             similar = most_similar(describe_part(row.text, row.maker), self._catalogue)
-        return draft.with_values({"price": similar.price if similar else NO_PRICE}).build(part_id)
+        return sketch.with_values({"price": similar.price if similar else NO_PRICE}).build(part_id)
 
 
-def draft_row(row: PriceRow, catalogue: Catalogue, group: str | None = None) -> PartDraft | None:
+def sketch_row(row: PriceRow, catalogue: Catalogue, group: str | None = None) -> PartSketch | None:
     """Return the part that a row describes, with its article data; None if it is none.
 
     With ``group``, the user has said which list of the catalogue the part belongs to.
     """
     described = describe_part(row.text, row.maker)
     if group is not None:
-        draft = draft_as(group, row.text or row.part, catalogue, row.maker.strip())
+        sketch = sketch_as(group, row.text or row.part, catalogue, row.maker.strip())
     elif row.problem is None and is_single_part(described):
-        draft = draft_without_class(described, row.text, catalogue, row.maker.strip())
+        sketch = sketch_without_class(described, row.text, catalogue, row.maker.strip())
     else:
         return None
-    if draft.group == "platforms" and not draft.values.get("server_maker"):
-        draft = draft.with_values({"server_maker": server_maker_in(row.maker) or None})
-    suggested = tuple(name for name in draft.doubtful if name in draft.values)
+    if sketch.group == "platforms" and not sketch.values.get("server_maker"):
+        sketch = sketch.with_values({"server_maker": server_maker_in(row.maker) or None})
+    suggested = tuple(name for name in sketch.doubtful if name in sketch.values)
     article = {"number": row.maker_number or None, "ean": row.ean or None, "sold_as": product_name(row)[:300]}
-    return draft.with_values({**article, "assumed": (*draft.values.get("assumed", ()), *suggested)})
+    return sketch.with_values({**article, "assumed": (*sketch.values.get("assumed", ()), *suggested)})

@@ -28,7 +28,7 @@ from wizard.prices.parts.articles import (
 )
 from wizard.prices.parts.field_labels import field_label
 from wizard.prices.parts.new_parts import NEW_PART, NewParts
-from wizard.prices.parts.part_drafts import PartDraft
+from wizard.prices.parts.part_sketches import PartSketch
 from wizard.prices.parts.products import (
     can_stand_for_class,
     class_contradictions,
@@ -121,11 +121,11 @@ def propose_matches(
     new_parts = NewParts(state.catalogue, state.prices.mapping, with_checkpoints(classless))
     accepted = {normalise_name(key) for key, id in state.prices.mapping.accepted.items() if id == NEW_PART}
     for row in with_checkpoints(sorted(classless, key=lambda row: row.number)):
-        draft = new_parts.described(row)
-        if draft is None or (draft.errors() and not new_parts.could_be_used(row)):
+        sketch = new_parts.described(row)
+        if sketch is None or (sketch.errors() and not new_parts.could_be_used(row)):
             unmatched.append(row)
-            state.add_problem(row, "unknown-part", _describe_unmatched(row, is_part=draft is not None))
-        elif _is_complete(state, row, draft, new_parts):
+            state.add_problem(row, "unknown-part", _describe_unmatched(row, is_part=sketch is not None))
+        elif _is_complete(state, row, sketch, new_parts):
             proposals += _add_new_part(state, row, new_parts, is_accepted=normalise_name(row_key(row)) in accepted)
     return tuple(sorted(proposals, key=lambda proposal: proposal.row.number)), tuple(unmatched)
 
@@ -137,7 +137,7 @@ def _describe_unmatched(row: PriceRow, *, is_part: bool) -> Text:
     return Text("{words} ({text})", words=message, text=row.text) if row.part and row.text else message
 
 
-def _is_complete(state: ImportState, row: PriceRow, described: PartDraft, new_parts: NewParts) -> bool:
+def _is_complete(state: ImportState, row: PriceRow, described: PartSketch, new_parts: NewParts) -> bool:
     """Record the questions about a new part, and return whether the user's answers complete it."""
     if not (asked := described.missing) and row_key(row) not in state.prices.mapping.part_data:
         return True

@@ -35,10 +35,10 @@ from wizard.model.values.faults import InputFault
 from wizard.model.values.money import ZERO
 from wizard.model.values.text import Text
 from wizard.model.values.units import ceil_div
-from wizard.prices.parts.described_parts import draft_part, with_cpu_families
+from wizard.prices.parts.described_parts import sketch_part, with_cpu_families
 from wizard.prices.parts.new_parts import DEFINING_ATTRIBUTES
-from wizard.prices.parts.part_drafts import PART_MODELS, PartDraft, Values, draft_of
 from wizard.prices.parts.part_matching import named_gpu
+from wizard.prices.parts.part_sketches import PART_MODELS, PartSketch, Values, sketch_of
 from wizard.prices.parts.products import part_id_from
 from wizard.prices.reading.part_attributes import read_accessory
 from wizard.prices.reading.part_descriptions import describe_part
@@ -62,8 +62,8 @@ class ConfiguredServer:
     """A quote with the technical data of its chassis and contents."""
 
     quote: ServerQuote
-    chassis: PartDraft
-    parts: Mapping[str, PartDraft | None]
+    chassis: PartSketch
+    parts: Mapping[str, PartSketch | None]
     """The part for the text of each content; None for one that is only listed."""
 
     @property
@@ -103,7 +103,7 @@ def _warranty_months(text: str) -> int:
     return 0 if warranty is None else warranty.months
 
 
-def draft_content(text: str, server_name: str, catalogue: Catalogue) -> PartDraft | None:
+def sketch_content(text: str, server_name: str, catalogue: Catalogue) -> PartSketch | None:
     """Return the part that a content describes, or None if it plays no part in the evaluation."""
     own_text = text
     if _CHASSIS.search(text):
@@ -120,14 +120,14 @@ def draft_content(text: str, server_name: str, catalogue: Catalogue) -> PartDraf
         return None
     if described.kind == "controller" and described.ports is None and _NOT_A_CONTROLLER.search(text.casefold()):
         return None
-    if (draft := draft_part(own_text, catalogue)) is None:
+    if (sketch := sketch_part(own_text, catalogue)) is None:
         return None
     # The supplier has checked that the part fits its server.
-    draft = draft.with_values({"server_maker": None, "server_models": None})
-    return draft if draft.group == "cpus" else draft.with_values({"name": text})
+    sketch = sketch.with_values({"server_maker": None, "server_models": None})
+    return sketch if sketch.group == "cpus" else sketch.with_values({"name": text})
 
 
-def draft_chassis(quote: ServerQuote, parts: Mapping[str, PartDraft | None], catalogue: Catalogue) -> PartDraft:
+def sketch_chassis(quote: ServerQuote, parts: Mapping[str, PartSketch | None], catalogue: Catalogue) -> PartSketch:
     """Return the server without its contents: the catalogue's model, or else what name and contents reveal."""
     installed = {part.group: part.values for part in parts.values() if part is not None}
     recognised = [(row, part) for row in quote.contents if (part := parts.get(row.text))]
@@ -135,13 +135,13 @@ def draft_chassis(quote: ServerQuote, parts: Mapping[str, PartDraft | None], cat
     stated = [_chassis_words(row.text) for row in quote.contents if _is_chassis(row.text, parts.get(row.text))]
     sockets = "dual socket" if processors == 2 else ""
     text = " ".join(("Barebone", quote.name, *stated, sockets))
-    draft = draft_part(text, catalogue) or PartDraft("platforms", doubtful=("rack_units",))
+    sketch = sketch_part(text, catalogue) or PartSketch("platforms", doubtful=("rack_units",))
     family = installed.get("cpus", {}).get("family")
     if family is not None:
         # The vendor's configurator has checked that processor and memory fit.
-        families = tuple(dict.fromkeys((*draft.values.get("cpu_families", ()), family)))
-        draft = with_cpu_families(draft.with_values({"cpu_families": None}), families, catalogue)
-        draft = replace(draft, doubtful=tuple(name for name in draft.doubtful if name != "cpu_families"))
+        families = tuple(dict.fromkeys((*sketch.values.get("cpu_families", ()), family)))
+        sketch = with_cpu_families(sketch.with_values({"cpu_families": None}), families, catalogue)
+        sketch = replace(sketch, doubtful=tuple(name for name in sketch.doubtful if name != "cpu_families"))
     supplies = (row.text for row in quote.contents if "supplies" in listed_accessories([row.text]))
     watts = (read_accessory("supplies", normalise_description(text)).get("watts") for text in supplies)
     values = {
@@ -150,12 +150,12 @@ def draft_chassis(quote: ServerQuote, parts: Mapping[str, PartDraft | None], cat
         "includes": listed_accessories([quote.name, *(row.text for row in quote.contents)]),
     }
     stated_values = {name: value for name, value in values.items() if value}
-    draft = draft.with_values({"vendor": "generic", **draft.values, **stated_values, "name": quote.name or "-"})
+    sketch = sketch.with_values({"vendor": "generic", **sketch.values, **stated_values, "name": quote.name or "-"})
     counted = [(part, row.count * describe_part(row.text).pieces) for row, part in recognised]
-    return _with_room_for(draft.with_values({"needs_drive_cage": None, "largest_module": None}), counted, catalogue)
+    return _with_room_for(sketch.with_values({"needs_drive_cage": None, "largest_module": None}), counted, catalogue)
 
 
-def _is_chassis(text: str, part: PartDraft | None) -> bool:
+def _is_chassis(text: str, part: PartSketch | None) -> bool:
     """Return whether a content is the chassis: by that word, or by height and bays as in “1U, 10x 2.5in”."""
     return bool(_CHASSIS.search(text) or (part is None and _HEIGHT.search(text)))
 
@@ -178,7 +178,7 @@ def _with_interfaces_of(bay: Values, drives: Iterable[tuple[str, str]]) -> Value
     return {**bay, "interfaces": tuple(dict.fromkeys((*bay["interfaces"], *installed)))}
 
 
-def _with_room_for(chassis: PartDraft, contents: Sequence[tuple[PartDraft, int]], catalogue: Catalogue) -> PartDraft:
+def _with_room_for(chassis: PartSketch, contents: Sequence[tuple[PartSketch, int]], catalogue: Catalogue) -> PartSketch:
     """Return a chassis whose limits hold its contents, which its maker has checked. Nothing about them is asked."""
 
     def installed(*groups: str) -> list[tuple[Values, int]]:
@@ -267,14 +267,14 @@ def _installed_parts(server: ConfiguredServer) -> tuple[tuple[ServerContent, ...
     contents = []
     counts = dict[Part, int]()
     for row in server.quote.contents:
-        if (draft := server.parts.get(row.text)) is None:
+        if (sketch := server.parts.get(row.text)) is None:
             contents.append(row.model_copy(update={"part": "", "pieces": 1}))
             continue
-        if draft.errors():
+        if sketch.errors():
             raise InputFault(Text("Technical data is missing for: {name}", name=row.text))
-        name = draft.values["name"]
+        name = sketch.values["name"]
         described = describe_part(row.text)
-        part = draft.build(f"{ID_PREFIX}{part_id_from(name)}-{hashlib.sha256(name.encode()).hexdigest()[:4]}")
+        part = sketch.build(f"{ID_PREFIX}{part_id_from(name)}-{hashlib.sha256(name.encode()).hexdigest()[:4]}")
         if isinstance(part, Cpu):  # the second processor often has its own row
             part = next((cpu for cpu in counts if describe_part(cpu.name).model == described.model), part)
         counts[part] = counts.get(part, 0) + row.count * described.pieces
@@ -322,8 +322,8 @@ def stored_server(group: NodeGroup, heading: str, project: Project) -> Configure
     if group.chassis is None or not isinstance(chassis := group.chassis.part, ConfiguredPlatform):
         return None
     edit = next((edit for edit in project.offer.edits if edit.key == f"{heading}/{chassis.id}"), NO_EDIT)
-    drafts = {
-        component.part.id: draft_of(component.part, name)
+    sketches = {
+        component.part.id: sketch_of(component.part, name)
         for component in group.components()
         for name in CONTENT_GROUPS
         if isinstance(component.part, PART_MODELS[name])
@@ -340,5 +340,5 @@ def stored_server(group: NodeGroup, heading: str, project: Project) -> Configure
         warranty=chassis.warranty,
         source=edit.price_source,
     )
-    parts = {row.text: drafts.get(row.part) for row in chassis.contents}
-    return ConfiguredServer(quote, draft_of(chassis, "platforms"), parts)
+    parts = {row.text: sketches.get(row.part) for row in chassis.contents}
+    return ConfiguredServer(quote, sketch_of(chassis, "platforms"), parts)

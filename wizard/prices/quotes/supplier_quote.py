@@ -25,15 +25,15 @@ from wizard.model.values.faults import InputFault
 from wizard.model.values.money import ZERO
 from wizard.model.values.text import Text
 from wizard.offer.items.position_edits import add_position, change_edit, change_terms, replace_offer_lists
-from wizard.prices.parts.described_parts import draft_part
-from wizard.prices.parts.part_drafts import PartDraft
+from wizard.prices.parts.described_parts import sketch_part
+from wizard.prices.parts.part_sketches import PartSketch
 from wizard.prices.parts.products import part_id_from
 from wizard.prices.quotes.configured_server import (
     ID_PREFIX,
     ConfiguredServer,
-    draft_chassis,
-    draft_content,
     node_group,
+    sketch_chassis,
+    sketch_content,
     stored_server,
     with_service,
 )
@@ -90,21 +90,21 @@ class QuoteBlock:
     @property
     def lacks_data(self) -> bool:
         """Whether the block's role needs technical data that is still missing."""
-        drafts = (self.server.chassis, *self.server.parts.values())
+        sketches = (self.server.chassis, *self.server.parts.values())
         is_evaluated = self.role in (*_SERVER_ROLES, *_NETWORK_ROLES)
-        return is_evaluated and any(draft.errors() for draft in drafts if draft is not None)
+        return is_evaluated and any(sketch.errors() for sketch in sketches if sketch is not None)
 
 
 def recognise_block(quote: ServerQuote, catalogue: Catalogue) -> ConfiguredServer:
     """Return a block with the technical data that its rows state."""
     if quote.contents:
-        parts = {row.text: draft_content(row.text, quote.name, catalogue) for row in quote.contents}
-        return ConfiguredServer(quote, draft_chassis(quote, parts, catalogue), parts)
-    draft = draft_part(quote.name, catalogue)
-    if draft is None or draft.group not in _NETWORK_ROLES:
-        return ConfiguredServer(quote, PartDraft("accessories"), {})
-    includes = listed_accessories([quote.name]) if draft.group == "switches" else ()
-    return ConfiguredServer(quote, draft.with_values({"includes": includes or None}), {})
+        parts = {row.text: sketch_content(row.text, quote.name, catalogue) for row in quote.contents}
+        return ConfiguredServer(quote, sketch_chassis(quote, parts, catalogue), parts)
+    sketch = sketch_part(quote.name, catalogue)
+    if sketch is None or sketch.group not in _NETWORK_ROLES:
+        return ConfiguredServer(quote, PartSketch("accessories"), {})
+    includes = listed_accessories([quote.name]) if sketch.group == "switches" else ()
+    return ConfiguredServer(quote, sketch.with_values({"includes": includes or None}), {})
 
 
 def propose_roles(quotes: Sequence[ServerQuote], design: Design | None, catalogue: Catalogue) -> list[QuoteBlock]:
@@ -183,7 +183,7 @@ def with_row_as_server(blocks: Sequence[QuoteBlock], index: int, catalogue: Cata
         else:
             others.append(block)
     quote = with_contents(replace(head, unit_net=head.unit_net and price), contents)
-    server = recognise_block(quote, catalogue) if contents else ConfiguredServer(quote, PartDraft("platforms"), {})
+    server = recognise_block(quote, catalogue) if contents else ConfiguredServer(quote, PartSketch("platforms"), {})
     return [*blocks[:index], replace(blocks[index], server=server), *others]
 
 
@@ -268,10 +268,10 @@ def network_part(block: QuoteBlock) -> Switch | Cable:
     """
     quote = block.server.quote
     identity = {"name": quote.name.strip(), "sold_as": quote.name.strip(), "number": quote.number.strip() or None}
-    draft = block.server.chassis.with_values({**identity, "warranty": quote.warranty.strip() or None})
-    if draft.errors():
+    sketch = block.server.chassis.with_values({**identity, "warranty": quote.warranty.strip() or None})
+    if sketch.errors():
         raise InputFault(Text("Technical data is missing for: {name}", name=quote.name))
-    part = draft.build(ID_PREFIX + part_id_from(quote.name))
+    part = sketch.build(ID_PREFIX + part_id_from(quote.name))
     assert isinstance(part, Switch | Cable)
     return part
 

@@ -119,7 +119,9 @@ class BackupRows(QWidget):
     def _shown_state(self) -> BackupState:
         # Typing passes through an empty name or the figures of a preset, which must not hide the field.
         self._follow_product()
-        if any(field.hasFocus() or field.path in self._session.drafts for field in self._periods.fields.values()):
+        if any(
+            field.hasFocus() or field.path in self._session.rejected_inputs for field in self._periods.fields.values()
+        ):
             self._selects_custom = True
         selects_product = self._awaiting_name is self._session.project
         return replace(self.stored_state(), selects_product=selects_product, selects_custom=self._selects_custom)
@@ -234,7 +236,7 @@ class BackupRows(QWidget):
         purchase = _PURCHASES[key]
         if purchase in RETENTIONS:
             for path in fields.RETENTION_PATHS:
-                self._session.drafts.drop(path)
+                self._session.rejected_inputs.drop(path)
             self._selects_custom = False
         self._choose(purchase)
 

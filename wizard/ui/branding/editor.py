@@ -12,7 +12,7 @@ from wizard.model.inputs.brand import Brand, BrandFile, BrandTextKind
 from wizard.model.values.text import Text
 from wizard.persistence.versions import StoredVersion
 from wizard.project.history import UndoHistory
-from wizard.ui.state.undo import InputDraft, Undoable
+from wizard.ui.state.undo import RejectedInput, Undoable
 
 
 class BrandEditor(Undoable[Brand, str], QObject):
@@ -27,7 +27,7 @@ class BrandEditor(Undoable[Brand, str], QObject):
         self._source_of_origin = ""
         """The ``Brand.path`` of that branding. Edits and undo carry it along, so it tells it from an opened one."""
         self._copy_numbers = count(1)
-        self.drafts = {}
+        self.rejected_inputs = {}
         self._history = UndoHistory(Brand())
 
     @property
@@ -45,7 +45,7 @@ class BrandEditor(Undoable[Brand, str], QObject):
         self._history = UndoHistory(brand)
         self.origin = origin
         self._source_of_origin = brand.path
-        self.drafts.clear()
+        self.rejected_inputs.clear()
         self.changed.emit()
 
     def start_from(self, brand: Brand, name: Text) -> None:
@@ -59,7 +59,7 @@ class BrandEditor(Undoable[Brand, str], QObject):
 
     def set_field(self, field: str, value: Any, name: Text, *, merge_undo: bool = True) -> None:
         """Set one field; with ``merge_undo``, consecutive keystrokes form one undo step."""
-        self.drafts.pop(field, None)
+        self.rejected_inputs.pop(field, None)
         if getattr(self.brand, field) == value:
             self.changed.emit()
             return
@@ -69,10 +69,10 @@ class BrandEditor(Undoable[Brand, str], QObject):
         """End the current edit, so that the next one is a separate undo step."""
         self._history.seal_step()
 
-    def store_draft(self, field: str, draft: InputDraft) -> None:
+    def store_rejected(self, field: str, rejected: RejectedInput) -> None:
         """Store a field's invalid input, and return to the value from before the edit."""
         self._history.cancel_step(field)
-        self._add_draft(field, draft)
+        self._add_rejected(field, rejected)
         self.changed.emit()
 
     def set_template(self, code: str, slot: BrandTextKind, text: str, name: Text) -> None:
@@ -93,7 +93,7 @@ class BrandEditor(Undoable[Brand, str], QObject):
 
     def undo(self) -> None:
         """Take back the last action: a change or an invalid input."""
-        if self._undo_draft() or self._history.undo():
+        if self._undo_rejected() or self._history.undo():
             self.changed.emit()
 
     def redo(self) -> None:

@@ -19,7 +19,7 @@ from wizard.model.inputs.brand import BrandFile
 from wizard.model.values.text import Text
 from wizard.ui.branding.editor import BrandEditor
 from wizard.ui.runtime.scheduler import WorkSteps
-from wizard.ui.state.undo import InputDraft
+from wizard.ui.state.undo import RejectedInput
 from wizard.ui.text import i18n
 from wizard.ui.text.i18n import localise, tr
 from wizard.ui.text.vendor_labels import ADDRESS_LABEL
@@ -76,13 +76,13 @@ class ColourField(QWidget):
         stripped = text.strip()
         if stripped and not _HEX_COLOUR.fullmatch(stripped):
             message = tr("enter a colour such as {example}", example="#0B6B63")
-            self._editor.store_draft(self.role, InputDraft(text, message, self._name))
+            self._editor.store_rejected(self.role, RejectedInput(text, message, self._name))
         else:
             self._editor.set_field(self.role, stripped.upper() or None, self._name)
 
     def refresh(self) -> None:
         """Show the colour and its contrast rating."""
-        invalid = self._editor.drafts.get(self.role)
+        invalid = self._editor.rejected_inputs.get(self.role)
         if invalid is not None:
             self.field.show_error(invalid.message)
             return
@@ -219,7 +219,7 @@ class AppearanceCard(Card):
     def refresh(self) -> None:
         """Show the current branding."""
         brand = self._editor.brand
-        invalid = self._editor.drafts
+        invalid = self._editor.rejected_inputs
         if "name" not in invalid and self.company.text() != brand.name:
             self.company.setText(brand.name)
         if self.address.toPlainText() != brand.address:
@@ -245,7 +245,7 @@ class AppearanceCard(Card):
         name = Text("Company")
         if len(text) > _MAX_LINE_LENGTH:
             message = tr("longer than {n:character|characters}", n=_MAX_LINE_LENGTH)
-            self._editor.store_draft("name", InputDraft(text, message, name))
+            self._editor.store_rejected("name", RejectedInput(text, message, name))
         else:
             self._editor.set_field("name", text, name)
 
@@ -261,7 +261,7 @@ class AppearanceCard(Card):
         elif any(len(line) > _MAX_LINE_LENGTH for line in lines):
             message = tr("longer than {n:character|characters}", n=_MAX_LINE_LENGTH)
         if message:
-            self._editor.store_draft("letterhead", InputDraft("\n".join(lines), message, name))
+            self._editor.store_rejected("letterhead", RejectedInput("\n".join(lines), message, name))
         else:
             self._editor.set_field("letterhead", lines, name)
 

@@ -167,7 +167,7 @@ class BrandingTool(EditingTool):
             place = tr("In use: {path}", path=str(path))
         self.path_label.setText(place)
         self.plain_button.setVisible(path is not None)
-        valid = not self.problems and not self.editor.drafts
+        valid = not self.problems and not self.editor.rejected_inputs
         self.save_button.setEnabled(self.editor.dirty and valid)
         self.save_as_button.setEnabled(valid)
 
@@ -332,7 +332,7 @@ class BrandingTool(EditingTool):
     def _save(self, write: Callable[[], _Saved], on_saved: Callable[[_Saved], None]) -> None:
         if self._save_job.busy:  # A second save would conflict with the first.
             return
-        if self.problems or self.editor.drafts:
+        if self.problems or self.editor.rejected_inputs:
             self.on_save_failed()
             self.dialogs.show_errors(self, tr("The branding cannot be used yet."), tuple(self.invalid_input_lines()))
             return
@@ -343,5 +343,7 @@ class BrandingTool(EditingTool):
 
     def invalid_input_lines(self) -> Sequence[str]:
         """Return the errors that prevent saving."""
-        invalid = [f"{localise(draft.name)}: {draft.message}" for draft in self.editor.drafts.values()]
+        invalid = [
+            f"{localise(rejected.name)}: {rejected.message}" for rejected in self.editor.rejected_inputs.values()
+        ]
         return invalid + [localise(problem.text) for problem in self.problems]

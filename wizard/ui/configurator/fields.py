@@ -89,7 +89,7 @@ class StepperField(LineField):
 
     def step(self, direction: int) -> None:
         """Go to the next value that can be built, and announce it."""
-        self.session.drafts.drop(self.path)
+        self.session.rejected_inputs.drop(self.path)
         is_applied = self._editing.step(self._pin, direction, self.name)
         self.edit.setText(self.entry.to_text(self.value(), i18n.current_language()))
         self._show_validation("")

@@ -44,7 +44,7 @@ class EquipmentKind:
 
     @property
     def new_path(self) -> str:
-        """The key of the draft for a row that is not stored yet."""
+        """The key of the rejected input for a row that is not stored yet."""
         return f"{self.path}.new"
 
     def form(self, row: int) -> RecordForm:

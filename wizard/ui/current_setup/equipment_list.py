@@ -80,7 +80,7 @@ class EquipmentList(QWidget):
         """Show the first rows, those with invalid input, and the one that is being entered."""
         project = self._session.project
         count = self._count()
-        self._drop_orphaned_drafts(count)
+        self._drop_orphaned_inputs(count)
         if self._open is not None and self._open >= count:
             self.rows[self._open].details.button.setChecked(False)
         self._place_rows(self._wanted_rows(count))
@@ -94,26 +94,26 @@ class EquipmentList(QWidget):
         self._captions.show_columns(project, self.rows.values())
         self._show_foot(count)
 
-    def _drafts_by_row(self) -> list[tuple[int, str]]:
-        """Return the position and the field of each draft; the field is empty for the row as a whole."""
-        drafts = []
-        for path in self._session.drafts:
+    def _rejected_by_row(self) -> list[tuple[int, str]]:
+        """Return the position and the field of each rejected input; the field is empty for the row as a whole."""
+        rejected_inputs = []
+        for path in self._session.rejected_inputs:
             row, _, key = path.removeprefix(f"{self._kind.path}.").partition(".")
             if row.isdigit():
-                drafts.append((int(row), key))
-        return drafts
+                rejected_inputs.append((int(row), key))
+        return rejected_inputs
 
-    def _drop_orphaned_drafts(self, count: int) -> None:
-        orphans = [row for row, _ in self._drafts_by_row() if row >= count]
+    def _drop_orphaned_inputs(self, count: int) -> None:
+        orphans = [row for row, _ in self._rejected_by_row() if row >= count]
         if orphans:
-            self._session.drafts.move_rows(self._kind.path, dict.fromkeys(orphans))
+            self._session.rejected_inputs.move_rows(self._kind.path, dict.fromkeys(orphans))
             self._session.state_changed.emit()
 
     def _wanted_rows(self, count: int) -> set[int]:
         wanted = set(range(min(count, self._limit)))
         wanted.update(row for row in self.rows if row < count)
-        wanted.update(row for row, _ in self._drafts_by_row())
-        if count in (0, self._added) or self._kind.new_path in self._session.drafts:
+        wanted.update(row for row, _ in self._rejected_by_row())
+        if count in (0, self._added) or self._kind.new_path in self._session.rejected_inputs:
             wanted.add(count)
         return wanted
 
@@ -149,7 +149,7 @@ class EquipmentList(QWidget):
 
     def _open_faulty_details(self) -> None:
         keys = {column.key for column in self._kind.details}
-        faulty = [row for row, key in self._drafts_by_row() if key in keys and row in self.rows]
+        faulty = [row for row, key in self._rejected_by_row() if key in keys and row in self.rows]
         if faulty:
             self.rows[faulty[0]].details.button.setChecked(True)
 
@@ -194,9 +194,11 @@ class EquipmentList(QWidget):
         self._close_details()
         self.rows[max((row for row in self.rows if row < number), default=number)].focus_first_field()
         if number == count:
-            session.drafts.drop(kind.new_path)
+            session.rejected_inputs.drop(kind.new_path)
         else:
-            session.drafts.move_rows(kind.path, {number: None} | {row: row - 1 for row in range(number + 1, count)})
+            session.rejected_inputs.move_rows(
+                kind.path, {number: None} | {row: row - 1 for row in range(number + 1, count)}
+            )
             title = Text("{table}: row removed", table=kind.title)
             session.apply_change(without_equipment_row(session.project, kind.path, number), title)
         self.refresh()

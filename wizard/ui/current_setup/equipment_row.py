@@ -142,7 +142,7 @@ class EquipmentRow(QFrame):
         next(iter(self.record.fields.values())).setFocus(Qt.FocusReason.TabFocusReason)
 
     def show_row(self, *, asks_to_keep: bool) -> None:
-        """Show the stored row or its draft."""
+        """Show the stored row or its rejected input."""
         project = self._session.project
         stored = self.record.stored
         self.record.refresh()
@@ -159,7 +159,7 @@ class EquipmentRow(QFrame):
         record = self.record
         is_stored = record.stored is not None
         self.details.button.setVisible(is_stored)
-        self.remove.setVisible(is_stored or record.draft is not None or self._row > 0)
+        self.remove.setVisible(is_stored or record.rejected is not None or self._row > 0)
         message = record.problem.message
         if record.problem.is_incomplete and is_stored:
             message = tr("This row is incomplete, so its last values still apply. Fill in the marked fields.")

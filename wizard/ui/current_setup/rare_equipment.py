@@ -54,7 +54,7 @@ class RareEquipment(MoreSection):
         asks_to_keep = not any(cluster.allows("keep") for cluster in reusable_clusters(project))
         self._keep.setVisible(asks_to_keep)
         self._keep.refresh()
-        self.unnamed_paths = () if _SPEED_PATH in self._session.drafts else (_SPEED_PATH,)
+        self.unnamed_paths = () if _SPEED_PATH in self._session.rejected_inputs else (_SPEED_PATH,)
         self.unnamed_paths += (CONNECTOR_PATH,)
         if has_imported_hosts(project):
             self.unnamed_paths += _IMPORTED_PATHS

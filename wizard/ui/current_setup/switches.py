@@ -119,7 +119,7 @@ class ExistingSwitches(QFrame):
     def _choose(self, key: str) -> None:
         session = self._session
         self.segments.buttons[key].setFocus()  # A screen reader toggles it while the focus is still in a field.
-        session.drafts.drop(SPEED_PATH)
+        session.rejected_inputs.drop(SPEED_PATH)
         if key != _OTHER and _PORTS[key] != SwitchPorts.of(session.project):
             change = _PORTS[key].as_change()
             session.end_edit()

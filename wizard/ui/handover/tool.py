@@ -236,8 +236,8 @@ class HandoverTool(ToolDialog):
     def _refresh(self) -> None:
         plan = self.model.plan
         page = self.pages.currentIndex()
-        has_drafts = any(key.startswith(f"{self.model.path}.") for key in self.session.drafts)
-        enabled = plan is not None and not plan.faults and not has_drafts, self.as_built.protocol is not None
+        has_rejected_inputs = any(key.startswith(f"{self.model.path}.") for key in self.session.rejected_inputs)
+        enabled = plan is not None and not plan.faults and not has_rejected_inputs, self.as_built.protocol is not None
         for number, tab in enumerate(self.tabs):
             set_checked_silently(tab, number == page)
         for button, is_enabled in zip((self.write_button, self.protocol_button), enabled, strict=True):

@@ -31,7 +31,9 @@ class MoreColumns(FoldedSection):
 
     def refresh(self) -> None:
         """Unfold the columns if one of them holds invalid input."""
-        keys = {path.rpartition(".")[2] for path in self._table.session.drafts if path.startswith(self._table.path)}
+        keys = {
+            path.rpartition(".")[2] for path in self._table.session.rejected_inputs if path.startswith(self._table.path)
+        }
         if any(column.key in keys for column in self._further):
             self.button.setChecked(True)
         if self._main_columns() != self._unfolded:

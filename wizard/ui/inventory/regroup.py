@@ -22,10 +22,10 @@ def apply_regrouping(session: Session, regroup: Regrouping, name: Text) -> None:
     before = session.project
     after = regroup(before, language=i18n.current_language())
     is_regrouped = after.inventory is not before.inventory
-    if session.drafts and is_regrouped:
+    if session.rejected_inputs and is_regrouped:
         rows = {key: row for row, group in enumerate(after.workload.groups) for key in _row_keys(group)}
         moves = {row: rows.get(_row_keys(group)[0]) for row, group in enumerate(before.workload.groups)}
-        session.drafts.move_rows("workload.groups", moves)
+        session.rejected_inputs.move_rows("workload.groups", moves)
     session.apply_change(after, name)
 
 

@@ -1,6 +1,6 @@
 """Table model of computed records whose cells edit the project; each edit is one undo step.
 
-Rejected input stays in its cell as a session draft, with the reason, until it is corrected or discarded.
+Rejected input stays in its cell as a session rejected input, with the reason, until it is corrected or discarded.
 """
 
 from __future__ import annotations
@@ -16,9 +16,9 @@ from wizard.model.inputs.project import Project
 from wizard.model.values.text import Text
 from wizard.ui import theme
 from wizard.ui.models.columns import EditableColumn
-from wizard.ui.models.grid import RECORD_ROLE, AnyModelIndex, BaseTableModel, draft_role_data
+from wizard.ui.models.grid import RECORD_ROLE, AnyModelIndex, BaseTableModel, rejected_role_data
 from wizard.ui.state.session import Session
-from wizard.ui.state.undo import InputDraft
+from wizard.ui.state.undo import RejectedInput
 from wizard.ui.text import i18n
 from wizard.ui.text.i18n import escape_tooltip
 from wizard.ui.text.parsers import INPUT_ERRORS, FieldCodec, describe_input_error
@@ -35,7 +35,7 @@ class EditableRecordsModel(BaseTableModel[_Record, EditableColumn]):
         super().__init__(columns, parent)
         self.session = session
         self.path = path
-        self._drafts: dict[str, InputDraft] = {}
+        self._rejected_inputs: dict[str, RejectedInput] = {}
 
     # --- subclass hooks -----------------------------------------------------------------------------------------------
 
@@ -90,13 +90,15 @@ class EditableRecordsModel(BaseTableModel[_Record, EditableColumn]):
         """Replace the records; rows that remain keep their height and any open editor."""
         before = self._records
         after = tuple(records)
-        drafts = {key: draft for key, draft in self.session.drafts.items() if key.startswith(f"{self.path}.")}
+        rejected_inputs = {
+            key: rejected for key, rejected in self.session.rejected_inputs.items() if key.startswith(f"{self.path}.")
+        }
         self._replace_records(after, map(self.record_key, before), map(self.record_key, after))
-        if after and (before != after or drafts != self._drafts):
+        if after and (before != after or rejected_inputs != self._rejected_inputs):
             self.dataChanged.emit(self.index(0, 0), self.index(len(after) - 1, len(self.columns) - 1))
-        self._drafts = drafts
+        self._rejected_inputs = rejected_inputs
 
-    def draft_key(self, record: _Record, column: EditableColumn) -> str:
+    def rejected_key(self, record: _Record, column: EditableColumn) -> str:
         """Return the key under which the session stores a cell's rejected input."""
         return f"{self.path}.{self.record_key(record)}.{column.key}"
 
@@ -115,11 +117,11 @@ class EditableRecordsModel(BaseTableModel[_Record, EditableColumn]):
         record = self.record(index.row()) if index.isValid() else None
         if record is None:
             return None
-        drafts = self.session.drafts
+        rejected_inputs = self.session.rejected_inputs
         column = self.columns[index.column()]
-        draft = drafts.get(self.draft_key(record, column)) if drafts else None
-        if draft is not None and (draft_data := draft_role_data(draft, role)) is not None:
-            return draft_data
+        rejected = rejected_inputs.get(self.rejected_key(record, column)) if rejected_inputs else None
+        if rejected is not None and (rejected_data := rejected_role_data(rejected, role)) is not None:
+            return rejected_data
         match role:
             case Qt.ItemDataRole.DisplayRole:
                 return self.display_text(record, column)
@@ -135,7 +137,7 @@ class EditableRecordsModel(BaseTableModel[_Record, EditableColumn]):
         return record if role == RECORD_ROLE else None
 
     def setData(self, index: AnyModelIndex, value: Any, role: int = Qt.ItemDataRole.EditRole) -> bool:
-        """Apply an edit. Empty input reverts the change, and re-entering the old value discards the draft."""
+        """Apply an edit. Empty input reverts the change, and re-entering the old value discards the rejected input."""
         if not index.isValid() or role != Qt.ItemDataRole.EditRole:
             return False
         self.enter(index, value)
@@ -145,7 +147,7 @@ class EditableRecordsModel(BaseTableModel[_Record, EditableColumn]):
         """Apply input to a cell. Consecutive inputs that name the same ``step`` are undone together."""
         record = self._records[index.row()]
         column = self.columns[index.column()]
-        key = self.draft_key(record, column)
+        key = self.rejected_key(record, column)
         name = self.undo_label(record, column)
         is_changed = not self.is_unchanged(record, column, value)
         codec = self.codec_for(record, column)
@@ -154,9 +156,9 @@ class EditableRecordsModel(BaseTableModel[_Record, EditableColumn]):
                 parsed = codec.parse(value, i18n.current_language()) if column.options is None else value
                 project = self.apply_edit(record, column, fraction_to_decimal(parsed))
         except INPUT_ERRORS as error:
-            self.session.store_draft(key, InputDraft(str(value), describe_input_error(error), name))
+            self.session.store_rejected(key, RejectedInput(str(value), describe_input_error(error), name))
         else:
-            self.session.drafts.drop(key)
+            self.session.rejected_inputs.drop(key)
             if is_changed:
                 self.session.apply_change(project, step or name, None if step is None else self.path)
         self.dataChanged.emit(index, index)

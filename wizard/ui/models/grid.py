@@ -10,7 +10,7 @@ from PySide6.QtCore import QAbstractTableModel, QModelIndex, QObject, QPersisten
 
 from wizard.model.values.text import Text
 from wizard.ui import theme
-from wizard.ui.state.undo import InputDraft
+from wizard.ui.state.undo import RejectedInput
 from wizard.ui.text.i18n import escape_tooltip, localise
 
 AnyModelIndex = QModelIndex | QPersistentModelIndex
@@ -141,15 +141,15 @@ def _consecutive_ranges(numbers: Iterable[int]) -> list[tuple[int, int]]:
     return ranges
 
 
-def draft_role_data(draft: InputDraft, role: int) -> Any:
-    """Return the data for ``role`` of a cell with rejected input, or None if the draft does not affect it."""
+def rejected_role_data(rejected: RejectedInput, role: int) -> Any:
+    """Return the data for ``role`` of a cell with rejected input, or None if that has no effect on it."""
     match role:
         case Qt.ItemDataRole.DisplayRole | Qt.ItemDataRole.EditRole:
-            return draft.text
+            return rejected.text
         case Qt.ItemDataRole.ToolTipRole:
-            return escape_tooltip(draft.message)
+            return escape_tooltip(rejected.message)
         case Qt.ItemDataRole.AccessibleDescriptionRole:
-            return draft.message
+            return rejected.message
         case Qt.ItemDataRole.ForegroundRole:
             return theme.colour("red")
         case Qt.ItemDataRole.BackgroundRole:

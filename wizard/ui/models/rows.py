@@ -15,10 +15,10 @@ from wizard.model.values.text import Text
 from wizard.project.answers import get_answer, with_answer
 from wizard.ui import theme
 from wizard.ui.models.columns import EditableColumn
-from wizard.ui.models.grid import AnyModelIndex, BaseTableModel, draft_role_data
+from wizard.ui.models.grid import AnyModelIndex, BaseTableModel, rejected_role_data
 from wizard.ui.models.row_texts import RowTextCache
 from wizard.ui.state.session import Session
-from wizard.ui.state.undo import InputDraft
+from wizard.ui.state.undo import RejectedInput
 from wizard.ui.text import i18n
 from wizard.ui.text.glossary import terms_in_templates
 from wizard.ui.text.i18n import escape_tooltip
@@ -34,7 +34,7 @@ _DISPLAY_ROLE = Qt.ItemDataRole.DisplayRole
 _EDIT_ROLE = Qt.ItemDataRole.EditRole
 _VALUE_ROLE = Qt.ItemDataRole.UserRole
 _SUPPORTED_ROLES = (_DISPLAY_ROLE, _EDIT_ROLE, _VALUE_ROLE)
-"""The roles that have data for a cell without a draft. Qt queries a dozen others for every cell it paints."""
+"""The roles that have data for a cell without a rejected input. Qt queries a dozen others for every cell it paints."""
 
 
 class CellMark(NamedTuple):
@@ -45,7 +45,7 @@ class CellMark(NamedTuple):
 
 
 class RowsModel(BaseTableModel[BaseModel, EditableColumn]):
-    """The project rows at ``path``. Unparsable input stays in its cell as a session draft."""
+    """The project rows at ``path``. Unparsable input stays in its cell and in the session."""
 
     def __init__(
         self, session: Session, path: str, columns: Sequence[EditableColumn], parent: QObject | None = None
@@ -53,7 +53,7 @@ class RowsModel(BaseTableModel[BaseModel, EditableColumn]):
         super().__init__(columns, parent)
         self.session = session
         self.path = path
-        self._drafts: dict[str, InputDraft] = {}
+        self._rejected_inputs: dict[str, RejectedInput] = {}
         self.text_cache = RowTextCache(self.columns)
         self.marks: Mapping[tuple[int, int], CellMark] = {}
         """The doubtful cells, by row and column."""
@@ -71,8 +71,10 @@ class RowsModel(BaseTableModel[BaseModel, EditableColumn]):
         """Load the project's current rows; the focus and any open editor follow a row that moves."""
         before: tuple[BaseModel, ...] = self._records
         rows: tuple[BaseModel, ...] = get_answer(self.session.project, self.path)
-        drafts = {key: draft for key, draft in self.session.drafts.items() if key.startswith(f"{self.path}.")}
-        if rows is before and drafts == self._drafts:
+        rejected_inputs = {
+            key: rejected for key, rejected in self.session.rejected_inputs.items() if key.startswith(f"{self.path}.")
+        }
+        if rows is before and rejected_inputs == self._rejected_inputs:
             return
         changed_rows = list(compress(count(), map(is_not, before, rows)))
         moved = {id(before[row]) for row in changed_rows} & {id(rows[row]) for row in changed_rows}
@@ -84,8 +86,8 @@ class RowsModel(BaseTableModel[BaseModel, EditableColumn]):
         else:
             # Rows are immutable: an edited row is a new object at the same index.
             self._records = rows
-        if drafts != self._drafts:
-            self._drafts = drafts
+        if rejected_inputs != self._rejected_inputs:
+            self._rejected_inputs = rejected_inputs
             changed_rows = list(range(len(rows)))
         if changed_rows:
             self.dataChanged.emit(self.index(changed_rows[0], 0), self.index(changed_rows[-1], len(self.columns) - 1))
@@ -106,14 +108,14 @@ class RowsModel(BaseTableModel[BaseModel, EditableColumn]):
 
     def data(self, index: AnyModelIndex, role: int = Qt.ItemDataRole.DisplayRole) -> Any:
         """Return a cell's display text, edit text, value or validation error."""
-        drafts = self.session.drafts
-        if not (drafts or self.marks or role in _SUPPORTED_ROLES) or not index.isValid():
+        rejected_inputs = self.session.rejected_inputs
+        if not (rejected_inputs or self.marks or role in _SUPPORTED_ROLES) or not index.isValid():
             return None
         row = index.row()
         column_index = index.column()
-        draft = drafts.get(self.draft_key(row, column_index)) if drafts else None
-        if draft is not None and (draft_data := draft_role_data(draft, role)) is not None:
-            return draft_data
+        rejected = rejected_inputs.get(self.rejected_key(row, column_index)) if rejected_inputs else None
+        if rejected is not None and (rejected_data := rejected_role_data(rejected, role)) is not None:
+            return rejected_data
         if mark := self.marks.get((row, column_index)):
             match role:
                 case Qt.ItemDataRole.BackgroundRole:
@@ -135,7 +137,7 @@ class RowsModel(BaseTableModel[BaseModel, EditableColumn]):
         return _EDITABLE_FLAGS if is_editable else super().flags(index)
 
     def setData(self, index: AnyModelIndex, value: Any, role: int = Qt.ItemDataRole.EditRole) -> bool:
-        """Parse and apply the input; keep invalid input as a draft."""
+        """Parse and apply the input; keep invalid input as a rejected input."""
         if role != Qt.ItemDataRole.EditRole or not index.isValid() or self.columns[index.column()].is_read_only:
             return False
         # The project may have changed since the last refresh, so track the row with a persistent index.
@@ -145,14 +147,14 @@ class RowsModel(BaseTableModel[BaseModel, EditableColumn]):
             return False
         row = persistent.row()
         column = self.columns[persistent.column()]
-        key = self.draft_key(row, persistent.column())
+        key = self.rejected_key(row, persistent.column())
         try:
             parsed = column.entry.parse(value, i18n.current_language()) if column.options is None else value
             project = self.after_typing(self._project_with_value(row, column, parsed), row, column.key)
         except INPUT_ERRORS as error:
-            self._keep_draft(key, row, column, str(value), describe_input_error(error))
+            self._keep_rejected(key, row, column, str(value), describe_input_error(error))
         else:
-            self.session.drafts.drop(key)
+            self.session.rejected_inputs.drop(key)
             self.session.apply_change(project, self._cell_label(row, column))
         if persistent.isValid():
             self.dataChanged.emit(
@@ -162,7 +164,7 @@ class RowsModel(BaseTableModel[BaseModel, EditableColumn]):
 
     # --- rows -------------------------------------------------------------------------------------------------------
 
-    def draft_key(self, row: int, column: int) -> str:
+    def rejected_key(self, row: int, column: int) -> str:
         """Return the path of a cell."""
         return f"{self.path}.{row}.{self.columns[column].key}"
 
@@ -171,16 +173,16 @@ class RowsModel(BaseTableModel[BaseModel, EditableColumn]):
         self.session.apply_change(with_answer(self.session.project, self.path, tuple(rows)), name, key)
 
     def keep_rows_in_order(self, row_indices: Sequence[int], name: Text) -> None:
-        """Keep only the rows at ``row_indices``, in that order, and move their drafts with them."""
-        self.move_drafts(row_indices)
+        """Keep only the rows at ``row_indices``, in that order, and move their rejected inputs with them."""
+        self.move_rejected(row_indices)
         self.replace_rows([self._records[row_index] for row_index in row_indices], name)
 
-    def move_drafts(self, row_indices: Sequence[int]) -> None:
-        """Move the drafts to match the upcoming row order ``row_indices``, dropping those of other rows."""
-        if self.session.drafts:
+    def move_rejected(self, row_indices: Sequence[int]) -> None:
+        """Move the rejected inputs to match the upcoming row order ``row_indices``, dropping those of other rows."""
+        if self.session.rejected_inputs:
             moved: dict[int, int | None] = dict.fromkeys(range(len(self._records)))
             moved.update({old: new for new, old in enumerate(row_indices)})
-            self.session.drafts.move_rows(self.path, moved)
+            self.session.rejected_inputs.move_rows(self.path, moved)
 
     def create_cell_parser(self) -> Callable[[EditableColumn, str], Any]:
         """Return a parser for pasted cells that uses the current options and raises an input error on failure."""
@@ -194,8 +196,8 @@ class RowsModel(BaseTableModel[BaseModel, EditableColumn]):
             return column.setter(self.session.project, row, value)
         return with_answer(self.session.project, f"{self.path}.{row}.{column.key}", value)
 
-    def _keep_draft(self, key: str, row: int, column: EditableColumn, text: str, message: str) -> None:
-        self.session.store_draft(key, InputDraft(text, message, self._cell_label(row, column)))
+    def _keep_rejected(self, key: str, row: int, column: EditableColumn, text: str, message: str) -> None:
+        self.session.store_rejected(key, RejectedInput(text, message, self._cell_label(row, column)))
 
     def _cell_label(self, row: int, column: EditableColumn) -> Text:
         return Text("{column}, row {row}", column=column.title, row=row + 1)

@@ -9,7 +9,7 @@ from PySide6.QtWidgets import QFrame, QHBoxLayout, QVBoxLayout
 from wizard.model.inputs.seller_text import SellerText
 from wizard.model.values.text import Text
 from wizard.ui.state.session import Session
-from wizard.ui.state.undo import InputDraft
+from wizard.ui.state.undo import RejectedInput
 from wizard.ui.text.i18n import tr
 from wizard.ui.text.parsers import INPUT_ERRORS, describe_input_error
 from wizard.ui.widgets.base import create_button, create_label
@@ -68,16 +68,16 @@ class SellerTextEditor(FormField):
 
     def refresh(self) -> None:
         """Show the rejected input, the seller's text or the standard one."""
-        draft = self.session.drafts.get(self.path)
+        rejected = self.session.rejected_inputs.get(self.path)
         own: SellerText | None = self.value()
         text = self._standard if own is None else own.text
-        if draft is not None:
-            text = draft.text
+        if rejected is not None:
+            text = rejected.text
         # A box that the user has just emptied stays empty until they leave it.
         is_being_replaced = own is None and self.edit.hasFocus() and not self.edit.toPlainText().strip()
         if self.edit.toPlainText() != text and not is_being_replaced:
             self.edit.set_text_silently(text)
-        self.show_error(draft.message if draft else "")
+        self.show_error(rejected.message if rejected else "")
 
     def _on_edited(self) -> None:
         text = self.edit.toPlainText()
@@ -85,9 +85,9 @@ class SellerTextEditor(FormField):
         try:
             project = self.project_with_value(self._written_now(text) if is_own else None)
         except INPUT_ERRORS as error:
-            self.session.store_draft(self.path, InputDraft(text, describe_input_error(error), self.name))
+            self.session.store_rejected(self.path, RejectedInput(text, describe_input_error(error), self.name))
         else:
-            self.session.drafts.drop(self.path)
+            self.session.rejected_inputs.drop(self.path)
             self.session.apply_change(project, self.name, self.path)
         self.refresh()
 
@@ -100,7 +100,7 @@ class SellerTextEditor(FormField):
         self.apply_value(self._written_now(self.value().text))
 
     def _discard(self) -> None:
-        self.session.drafts.drop(self.path)
+        self.session.rejected_inputs.drop(self.path)
         self.apply_value(None)
         self.refresh()
         self.edit.setFocus()

@@ -13,7 +13,7 @@ from wizard.persistence.versions import StoredVersion
 from wizard.prices.catalogue.part_edits import copy_part, edit_part, remove_part
 from wizard.project.history import UndoHistory
 from wizard.ui.state.session import Session
-from wizard.ui.state.undo import InputDraft, Undoable
+from wizard.ui.state.undo import RejectedInput, Undoable
 from wizard.ui.text import i18n
 from wizard.ui.text.parsers import INPUT_ERRORS, describe_input_error
 
@@ -28,7 +28,7 @@ class CatalogueEditor(Undoable[Catalogue, tuple[str, str]], QObject):
         self._session = session
         self.origin: StoredVersion | None = None
         """The version of the user's file that was read; None for the bundled catalogue."""
-        self.drafts = {}
+        self.rejected_inputs = {}
         self._history = UndoHistory(catalogue)
 
     @property
@@ -40,7 +40,7 @@ class CatalogueEditor(Undoable[Catalogue, tuple[str, str]], QObject):
         """Start editing another catalogue."""
         self._history = UndoHistory(catalogue)
         self.origin = origin
-        self.drafts.clear()
+        self.rejected_inputs.clear()
         self.changed.emit()
 
     def mark_saved(self, catalogue: Catalogue, origin: StoredVersion) -> None:
@@ -61,16 +61,16 @@ class CatalogueEditor(Undoable[Catalogue, tuple[str, str]], QObject):
             self.changed.emit()
 
     def edit_part(self, part: Part, field: str, title: Text, text: str, parse: Callable[[], Any]) -> None:
-        """Set a part's field to the result of ``parse``; invalid text is kept as a draft with its error."""
+        """Set a part's field to the result of ``parse``; invalid text is kept as a rejected input with its error."""
         name = Text("{column} of {part}", column=title, part=part.name[:60])
         key = (part.id, field)
-        self.drafts.pop(key, None)
+        self.rejected_inputs.pop(key, None)
         try:
             updated = edit_part(
                 self.catalogue, part.id, field, parse(), self._session.services.today(), i18n.current_language()
             )
         except INPUT_ERRORS as error:
-            self._add_draft(key, InputDraft(text, describe_input_error(error), name))
+            self._add_rejected(key, RejectedInput(text, describe_input_error(error), name))
         else:
             self._history.record_change(updated, name)
         self.changed.emit()
@@ -85,12 +85,12 @@ class CatalogueEditor(Undoable[Catalogue, tuple[str, str]], QObject):
     def remove_part(self, id: str) -> None:
         """Remove a part that the user added."""
         part = self.catalogue.parts[id]
-        self.drafts = {key: draft for key, draft in self.drafts.items() if key[0] != id}
+        self.rejected_inputs = {key: rejected for key, rejected in self.rejected_inputs.items() if key[0] != id}
         self.apply_change(remove_part(self.catalogue, id), Text("{part} removed", part=part.name[:60]))
 
     def undo(self) -> None:
         """Take back the last action: a change or an invalid input."""
-        if self._undo_draft() or self._history.undo():
+        if self._undo_rejected() or self._history.undo():
             self.changed.emit()
 
     def redo(self) -> None:

@@ -13,8 +13,8 @@ from wizard.model.parts.catalogue import Catalogue, Part, Price
 from wizard.model.values.faults import InputFault
 from wizard.model.values.text import Text
 from wizard.prices.catalogue.part_edits import add_part, change_part, new_price, part_group_name
-from wizard.prices.parts.described_parts import draft_part
-from wizard.prices.parts.part_drafts import PartDraft, draft_of
+from wizard.prices.parts.described_parts import sketch_part
+from wizard.prices.parts.part_sketches import PartSketch, sketch_of
 from wizard.ui.prices.catalogue_editor import CatalogueEditor
 from wizard.ui.prices.part_form import PartForm, form_fields
 from wizard.ui.state.session import Session
@@ -71,15 +71,15 @@ class PartDialog(QDialog):
         row.addWidget(cancel)
         return row
 
-    def show_draft(self, draft: PartDraft, names: Sequence[str] | None = None) -> None:
-        """Show some fields of a draft, or all."""
+    def show_sketch(self, sketch: PartSketch, names: Sequence[str] | None = None) -> None:
+        """Show some fields of a sketch, or all."""
         clear_layout(self._body)
         self._is_checked = False
         if names is not None:
             known = tr("Only what is missing is asked. Power draw and limits are taken from similar parts.")
             self._body.addWidget(create_label(known, "caption", wrap=True))
-        shown = [name for name in form_fields(draft) if names is None or name in names]
-        self.form = PartForm(draft, shown, self._editor.catalogue)
+        shown = [name for name in form_fields(sketch) if names is None or name in names]
+        self.form = PartForm(sketch, shown, self._editor.catalogue)
         self.form.edited.connect(self._on_edited)
         self._body.addWidget(self.form)
         self._body.addStretch(1)
@@ -87,7 +87,7 @@ class PartDialog(QDialog):
         set_visual_tab_order(self)
 
     def _show_all(self) -> None:
-        self.show_draft(self.form.read()[0])
+        self.show_sketch(self.form.read()[0])
         self.form.fields["name"].setFocus()
 
     def _on_edited(self) -> None:
@@ -95,20 +95,20 @@ class PartDialog(QDialog):
             self.form.show_errors(self.form.read()[1])
 
     def _on_save(self) -> None:
-        draft, errors = self.form.read()
+        sketch, errors = self.form.read()
         if errors.keys() - self.form.fields.keys():
-            self.show_draft(draft)
+            self.show_sketch(sketch)
         self._is_checked = True
         self.form.show_errors(errors)
         if (first := next((field for name, field in self.form.fields.items() if name in errors), None)) is not None:
             first.setFocus()
             self._scroll.ensureWidgetVisible(first)
-        elif not errors and (catalogue := self.changed_catalogue(draft)) is not None:
-            self._editor.apply_change(catalogue, Text("{name:part}", name=draft.values["name"][:60]))
+        elif not errors and (catalogue := self.changed_catalogue(sketch)) is not None:
+            self._editor.apply_change(catalogue, Text("{name:part}", name=sketch.values["name"][:60]))
             self.accept()
 
-    def changed_catalogue(self, draft: PartDraft) -> Catalogue | None:
-        """Return the catalogue with a valid draft; None if other input is wrong."""
+    def changed_catalogue(self, sketch: PartSketch) -> Catalogue | None:
+        """Return the catalogue with a valid sketch; None if other input is wrong."""
         raise NotImplementedError
 
 
@@ -118,11 +118,11 @@ class TechnicalDataDialog(PartDialog):
     def __init__(self, session: Session, editor: CatalogueEditor, parent: QWidget, part: Part) -> None:
         super().__init__(session, editor, parent, tr("Technical data"))
         self.part_id = part.id
-        self.show_draft(draft_of(part, part_group_name(editor.catalogue, part.id)))
+        self.show_sketch(sketch_of(part, part_group_name(editor.catalogue, part.id)))
         self.form.fields["name"].setFocus()
 
-    def changed_catalogue(self, draft: PartDraft) -> Catalogue:
-        return change_part(self._editor.catalogue, self.part_id, draft, self._on, i18n.current_language())
+    def changed_catalogue(self, sketch: PartSketch) -> Catalogue:
+        return change_part(self._editor.catalogue, self.part_id, sketch, self._on, i18n.current_language())
 
 
 class NewPartDialog(PartDialog):
@@ -148,23 +148,23 @@ class NewPartDialog(PartDialog):
         details.addWidget(create_label(editor.catalogue.currency), 0, Qt.AlignmentFlag.AlignBottom)
         self._column.insertLayout(0, details)
         self._column.insertWidget(0, source)
-        self.show_draft(PartDraft(self.kind.currentData()))
+        self.show_sketch(PartSketch(self.kind.currentData()))
         source.setFocus()
 
     def _on_described(self, text: str) -> None:
-        if (draft := draft_part(text, self._editor.catalogue)) is None:
-            self.show_draft(PartDraft(self.kind.currentData(), {"name": text.strip()}))
+        if (sketch := sketch_part(text, self._editor.catalogue)) is None:
+            self.show_sketch(PartSketch(self.kind.currentData(), {"name": text.strip()}))
             return
-        if draft.values["vendor"] == "generic":
-            draft = draft.with_values({"vendor": None})
-        self.kind.setCurrentIndex(self.kind.findData(draft.group))
-        self.show_draft(draft, ("name", "vendor", "number", *draft.missing))
+        if sketch.values["vendor"] == "generic":
+            sketch = sketch.with_values({"vendor": None})
+        self.kind.setCurrentIndex(self.kind.findData(sketch.group))
+        self.show_sketch(sketch, ("name", "vendor", "number", *sketch.missing))
 
     def _on_kind_chosen(self) -> None:
-        draft = self.form.read()[0]
-        if draft.group != self.kind.currentData():
-            kept = {name: draft.values.get(name) for name in ("name", "vendor", "number", "ean")}
-            self.show_draft(PartDraft(self.kind.currentData()).with_values(kept))
+        sketch = self.form.read()[0]
+        if sketch.group != self.kind.currentData():
+            kept = {name: sketch.values.get(name) for name in ("name", "vendor", "number", "ean")}
+            self.show_sketch(PartSketch(self.kind.currentData()).with_values(kept))
 
     def _read_price(self) -> Price | None:
         language = i18n.current_language()
@@ -180,10 +180,10 @@ class NewPartDialog(PartDialog):
             field.setFocus()
             return None
 
-    def changed_catalogue(self, draft: PartDraft) -> Catalogue | None:
+    def changed_catalogue(self, sketch: PartSketch) -> Catalogue | None:
         if (price := self._read_price()) is None:
             return None
-        catalogue, self.part_id = add_part(self._editor.catalogue, draft, price, self._on, i18n.current_language())
+        catalogue, self.part_id = add_part(self._editor.catalogue, sketch, price, self._on, i18n.current_language())
         return catalogue
 
 

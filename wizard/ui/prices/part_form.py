@@ -15,7 +15,7 @@ from wizard.model.parts.catalogue import OPTION_LISTS, Catalogue, Part
 from wizard.model.values.faults import InputFault
 from wizard.model.values.text import Text
 from wizard.prices.parts.field_labels import FIELD_LABELS, field_label, value_label
-from wizard.prices.parts.part_drafts import PartDraft, known_values
+from wizard.prices.parts.part_sketches import PartSketch, known_values
 from wizard.ui.text import i18n
 from wizard.ui.text.i18n import localise, tr
 from wizard.ui.text.parsers import FieldCodec, NumberCodec, SizeCodec, TextCodec, describe_input_error
@@ -62,15 +62,15 @@ _WITH_HEIGHT: Final = (
 )
 
 
-def form_fields(draft: PartDraft) -> list[str]:
+def form_fields(sketch: PartSketch) -> list[str]:
     """Return the fields that describe a kind of part, without those that do not apply to it."""
-    own = [name for name in draft.model.model_fields if name not in Part.model_fields and name != "label"]
-    height = ["rack_units"] if draft.group in _WITH_HEIGHT else []
-    power = [] if draft.group in _WITHOUT_POWER_FIELDS else ["typical_watts", "maximum_watts"]
+    own = [name for name in sketch.model.model_fields if name not in Part.model_fields and name != "label"]
+    height = ["rack_units"] if sketch.group in _WITH_HEIGHT else []
+    power = [] if sketch.group in _WITHOUT_POWER_FIELDS else ["typical_watts", "maximum_watts"]
     servers = []
-    if draft.group in OPTION_LISTS:
-        servers = ["server_maker", "server_models"] if draft.values.get("server_models") else ["server_maker"]
-    if draft.group == "accessories" and (kind := draft.values.get("kind")):
+    if sketch.group in OPTION_LISTS:
+        servers = ["server_maker", "server_models"] if sketch.values.get("server_models") else ["server_maker"]
+    if sketch.group == "accessories" and (kind := sketch.values.get("kind")):
         own = ["kind", *_ACCESSORY_FIELDS.get(kind, ())]
     return ["name", "vendor", "number", *servers, *height, *own, *power]
 
@@ -258,16 +258,22 @@ def create_control(model: type[BaseModel], name: str, value: Any, catalogue: Cat
 
 
 class PartForm(QWidget):
-    """Some fields of a draft in a grid, each with its error."""
+    """Some fields of a sketch in a grid, each with its error."""
 
     edited = Signal()
 
     def __init__(
-        self, draft: PartDraft, names: Sequence[str], catalogue: Catalogue, columns: int = 3, *, is_brief: bool = False
+        self,
+        sketch: PartSketch,
+        names: Sequence[str],
+        catalogue: Catalogue,
+        columns: int = 3,
+        *,
+        is_brief: bool = False,
     ) -> None:
         """With ``is_brief``, only the suggested processor families are offered, which are those of the socket."""
         super().__init__()
-        self._draft = draft
+        self._sketch = sketch
         self.controls: dict[str, ValueControl] = {}
         self.fields: dict[str, LabelledControl] = {}
         self._grid = QGridLayout(self)
@@ -279,13 +285,13 @@ class PartForm(QWidget):
         for column in range(columns):
             self._grid.setColumnStretch(column, 1)
         for name in names:
-            info = draft.model.model_fields[name]
-            label = localise(field_label(name, draft.model))
-            value = draft.values.get(name, None if info.is_required() or name in draft.doubtful else info.default)
+            info = sketch.model.model_fields[name]
+            label = localise(field_label(name, sketch.model))
+            value = sketch.values.get(name, None if info.is_required() or name in sketch.doubtful else info.default)
             if is_brief and name == "cpu_families" and value:
                 control: ValueControl = _SetControl(label, {family: family for family in value}, value)
             else:
-                control = create_control(draft.model, name, value, catalogue, label)
+                control = create_control(sketch.model, name, value, catalogue, label)
             self.controls[name] = control
             control.setObjectName(f"part-{name}")
             control.edited.connect(self.edited)
@@ -296,16 +302,16 @@ class PartForm(QWidget):
         control = self.controls[name]
         span = self._columns if control.is_wide or name == "name" else 1
         self._cell += -self._cell % span
-        label = field_label(name, self._draft.model)
-        is_assumed = name in self._draft.values.get("assumed", ())
+        label = field_label(name, self._sketch.model)
+        is_assumed = name in self._sketch.values.get("assumed", ())
         self.fields[name] = LabelledControl(
             tr("{field} (assumed)", field=label) if is_assumed else localise(label), control
         )
         self._grid.addWidget(self.fields[name], *divmod(self._cell, self._columns), 1, span)
         self._cell += span
 
-    def read(self) -> tuple[PartDraft, dict[str, str]]:
-        """Return the draft with the entered values, and the message for each field that is wrong."""
+    def read(self) -> tuple[PartSketch, dict[str, str]]:
+        """Return the sketch with the entered values, and the message for each field that is wrong."""
         values = {}
         unreadable = {}
         for name, control in self.controls.items():
@@ -313,8 +319,8 @@ class PartForm(QWidget):
                 values[name] = control.value()
             except InputFault as error:
                 values[name], unreadable[name] = None, describe_input_error(error)
-        draft = self._draft.with_values(values)
-        return draft, {name: localise(error) for name, error in draft.errors().items()} | unreadable
+        sketch = self._sketch.with_values(values)
+        return sketch, {name: localise(error) for name, error in sketch.errors().items()} | unreadable
 
     def show_errors(self, errors: dict[str, str]) -> None:
         """Show each message at its field, and clear the others."""

@@ -12,8 +12,8 @@ from PySide6.QtWidgets import QGridLayout, QWidget
 from wizard.model.imported.price_list import PartQuestion
 from wizard.model.parts.catalogue import Catalogue
 from wizard.prices.parts.articles import row_key
-from wizard.prices.parts.new_parts import draft_row
-from wizard.prices.parts.part_drafts import PartDraft
+from wizard.prices.parts.new_parts import sketch_row
+from wizard.prices.parts.part_sketches import PartSketch
 from wizard.ui.prices.part_form import PartForm
 from wizard.ui.text.i18n import tr
 from wizard.ui.widgets.base import Card, clear_layout, create_button, create_label, create_separator
@@ -27,15 +27,15 @@ class AskedPart(NamedTuple):
     """A question with the part that its row describes."""
 
     question: PartQuestion
-    draft: PartDraft
+    sketch: PartSketch
 
 
 def asked_parts(questions: Sequence[PartQuestion], catalogue: Catalogue, kinds: Mapping[str, str]) -> list[AskedPart]:
     """Pair each question with its part; slow for a long list."""
-    drafts = (
-        (question, draft_row(question.row, catalogue, kinds.get(row_key(question.row)))) for question in questions
+    sketches = (
+        (question, sketch_row(question.row, catalogue, kinds.get(row_key(question.row)))) for question in questions
     )
-    return [AskedPart(question, draft) for question, draft in drafts if draft is not None]
+    return [AskedPart(question, sketch) for question, sketch in sketches if sketch is not None]
 
 
 class PartQuestionsTable(Card):
@@ -88,11 +88,11 @@ class PartQuestionsTable(Card):
 
     def _add_rows(self, count: int) -> None:
         assert self._catalogue is not None
-        for question, draft in self._waiting[:count]:
+        for question, sketch in self._waiting[:count]:
             key = row_key(question.row)
             line = self._grid.rowCount()
-            form = self.forms[key] = PartForm(draft, question.fields, self._catalogue, _FIELDS_PER_ROW, is_brief=True)
-            form.edited.connect(partial(self._on_edited, key, draft))
+            form = self.forms[key] = PartForm(sketch, question.fields, self._catalogue, _FIELDS_PER_ROW, is_brief=True)
+            form.edited.connect(partial(self._on_edited, key, sketch))
             name = " ".join(f"{question.row.part} {question.row.text[:300]}".split())
             form.setAccessibleName(name)
             separator = create_separator()
@@ -108,11 +108,11 @@ class PartQuestionsTable(Card):
         self.setVisible(bool(self.forms))
         set_visual_tab_order(self.window())
 
-    def _on_edited(self, key: str, described: PartDraft) -> None:
+    def _on_edited(self, key: str, described: PartSketch) -> None:
         form = self.forms[key]
-        draft, errors = form.read()
+        sketch, errors = form.read()
         form.show_errors({name: error for name, error in errors.items() if error != tr("a value is required")})
         entered = (name for name in form.controls if name not in errors)
         self.answered.emit(
-            key, {name: value for name in entered if (value := draft.values.get(name)) != described.values.get(name)}
+            key, {name: value for name in entered if (value := sketch.values.get(name)) != described.values.get(name)}
         )

@@ -224,10 +224,10 @@ class PartsPage(QWidget):
         ):
             self.view.setCurrentIndex(self.model.index(row, current.column()))
         self.count_label.setText(tr("{n:number} of {all:number}", n=len(parts), all=self._part_count()))
-        drafts = list(self._editor.drafts.values())
-        lines = [f"{localise(draft.name)}: {draft.message}" for draft in drafts[-_MAX_MESSAGES:]]
-        if len(drafts) > _MAX_MESSAGES:
-            lines.append(tr("and {n} more", n=len(drafts) - _MAX_MESSAGES))
+        rejected_inputs = list(self._editor.rejected_inputs.values())
+        lines = [f"{localise(rejected.name)}: {rejected.message}" for rejected in rejected_inputs[-_MAX_MESSAGES:]]
+        if len(rejected_inputs) > _MAX_MESSAGES:
+            lines.append(tr("and {n} more", n=len(rejected_inputs) - _MAX_MESSAGES))
         self.messages.setText("\n".join(lines))
         self.messages.setVisible(bool(lines))
         self._on_current_changed(self.view.currentIndex())

@@ -15,7 +15,7 @@ from wizard.model.values.text import Text
 from wizard.prices.parts.field_labels import describe_assumed
 from wizard.ui import theme
 from wizard.ui.models.columns import CellOption, EditableColumn
-from wizard.ui.models.grid import RECORD_ROLE, AnyModelIndex, BaseTableModel, draft_role_data
+from wizard.ui.models.grid import RECORD_ROLE, AnyModelIndex, BaseTableModel, rejected_role_data
 from wizard.ui.prices.catalogue_editor import CatalogueEditor
 from wizard.ui.text import i18n
 from wizard.ui.text.i18n import escape_tooltip, localise, tr
@@ -91,7 +91,7 @@ class PartsModel(BaseTableModel[Part, EditableColumn]):
         self._display_cache: dict[tuple[int, int], str] = {}
         """Display text by cell, cached because every repaint requests it."""
         self._indicative = editor.catalogue.indicative
-        self._drafts = dict(editor.drafts)
+        self._rejected_inputs = dict(editor.rejected_inputs)
         """Snapshot of the state that affects cells, apart from their part's values."""
 
     def show(self, parts: Sequence[Part]) -> None:
@@ -99,8 +99,8 @@ class PartsModel(BaseTableModel[Part, EditableColumn]):
         self._display_cache.clear()
         indicative = self._indicative
         self._indicative = self._editor.catalogue.indicative
-        drafts = self._drafts
-        self._drafts = dict(self._editor.drafts)
+        rejected_inputs = self._rejected_inputs
+        self._rejected_inputs = dict(self._editor.rejected_inputs)
         if [part.id for part in parts] != [part.id for part in self._records]:
             self._replace_records(parts, (part.id for part in self._records), (part.id for part in parts))
             self._display_cache.clear()
@@ -109,13 +109,13 @@ class PartsModel(BaseTableModel[Part, EditableColumn]):
             return
         before = self._records
         self._records = tuple(parts)
-        keys = drafts.keys() | self._drafts.keys()
-        draft_changed = {key[0] for key in keys if drafts.get(key) is not self._drafts.get(key)}
+        keys = rejected_inputs.keys() | self._rejected_inputs.keys()
+        rejected_changed = {key[0] for key in keys if rejected_inputs.get(key) is not self._rejected_inputs.get(key)}
         # Signal only the rows that changed: repainting the whole table costs more than everything else.
         changed_rows = [
             row
             for row, (old, new) in enumerate(zip(before, self._records, strict=True))
-            if new.id in draft_changed
+            if new.id in rejected_changed
             or self._display_state(old, indicative) != self._display_state(new, self._indicative)
         ]
         if changed_rows:
@@ -150,13 +150,13 @@ class PartsModel(BaseTableModel[Part, EditableColumn]):
         """Return a cell's display text, edit text, colour or error, depending on ``role``."""
         if not index.isValid():
             return None
-        drafts = self._editor.drafts
+        rejected_inputs = self._editor.rejected_inputs
         cell = index.row(), index.column()
         part = self._records[cell[0]]
         column = self.columns[cell[1]]
-        draft = drafts.get((part.id, column.key)) if drafts else None
-        if draft is not None and (draft_data := draft_role_data(draft, role)) is not None:
-            return draft_data
+        rejected = rejected_inputs.get((part.id, column.key)) if rejected_inputs else None
+        if rejected is not None and (rejected_data := rejected_role_data(rejected, role)) is not None:
+            return rejected_data
         match role:
             case Qt.ItemDataRole.DisplayRole:
                 if cell not in self._display_cache:
@@ -179,7 +179,7 @@ class PartsModel(BaseTableModel[Part, EditableColumn]):
         return _READ_ONLY_FLAGS if self.columns[index.column()].key in (_STATE_KEY, _MISSING_KEY) else _EDITABLE_FLAGS
 
     def setData(self, index: AnyModelIndex, value: Any, role: int = Qt.ItemDataRole.EditRole) -> bool:
-        """Parse and apply an edit; invalid input is kept as a draft."""
+        """Parse and apply an edit; invalid input is kept as a rejected input."""
         if role != Qt.ItemDataRole.EditRole or not index.isValid():
             return False
         part = self._records[index.row()]

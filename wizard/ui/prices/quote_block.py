@@ -13,13 +13,13 @@ from wizard.model.parts.catalogue import Catalogue, ServerContent
 from wizard.model.parts.server_quote import ServerQuote
 from wizard.model.values.faults import InputFault
 from wizard.model.values.text import Text
-from wizard.prices.parts.described_parts import draft_as
-from wizard.prices.parts.part_drafts import PartDraft
+from wizard.prices.parts.described_parts import sketch_as
+from wizard.prices.parts.part_sketches import PartSketch
 from wizard.prices.quotes.configured_server import (
     CONTENT_GROUPS,
     ConfiguredServer,
-    draft_chassis,
-    draft_content,
+    sketch_chassis,
+    sketch_content,
 )
 from wizard.prices.reading.quotes.contents import with_counted_ports
 from wizard.prices.reading.server_quote import format_contents, parse_contents
@@ -52,14 +52,14 @@ _QUOTE_FIELDS: Final[dict[str, tuple[Text, FieldCodec, int]]] = {
 class _Row(NamedTuple):
     key: str
     text: str
-    draft: PartDraft | None
+    sketch: PartSketch | None
 
 
 def _describe_role(row: _Row) -> str:
-    if row.draft is None:
+    if row.sketch is None:
         return tr("listed only")
-    label = localise(PART_GROUP_LABELS[row.draft.group])
-    return tr("{kind}: data missing", kind=label) if row.draft.errors() else f"✓ {label}"
+    label = localise(PART_GROUP_LABELS[row.sketch.group])
+    return tr("{kind}: data missing", kind=label) if row.sketch.errors() else f"✓ {label}"
 
 
 _COLUMNS: Final[tuple[RecordColumn[_Row], ...]] = (
@@ -77,10 +77,10 @@ class QuoteBlockEditor(QWidget):
         super().__init__()
         self._catalogue = catalogue
         self._quote = ServerQuote()
-        self._device: PartDraft | None = None
+        self._device: PartSketch | None = None
         """The part of a block that is no server."""
         self._rows = list[_Row]()
-        self._entered: dict[str, PartDraft | None] = {}
+        self._entered: dict[str, PartSketch | None] = {}
         """The part of each content that is already known, by its text."""
         self._chassis_values: dict[str, Any] = {}
         self._selected: str | None = None
@@ -159,7 +159,7 @@ class QuoteBlockEditor(QWidget):
         self._device = None if server.chassis.group == "platforms" else server.chassis
         self._entered = dict(server.parts)
         # What the contents imply must follow them when they are edited.
-        implied = {} if self._device else draft_chassis(quote, server.parts, self._catalogue).values
+        implied = {} if self._device else sketch_chassis(quote, server.parts, self._catalogue).values
         self._chassis_values = {key: value for key, value in server.chassis.values.items() if implied.get(key) != value}
         for name, (_, codec, _) in _QUOTE_FIELDS.items():
             value = getattr(quote, name)
@@ -176,8 +176,8 @@ class QuoteBlockEditor(QWidget):
     def server(self) -> ConfiguredServer:
         """The block as it is entered so far."""
         chassis, *contents = self._rows or [_Row(_CHASSIS, "", self._device)]
-        parts = {row.key: row.draft for row in contents}
-        return ConfiguredServer(self._quote, chassis.draft or PartDraft("platforms"), parts)
+        parts = {row.key: row.sketch for row in contents}
+        return ConfiguredServer(self._quote, chassis.sketch or PartSketch("platforms"), parts)
 
     def _read_fields(self) -> bool:
         """Take over the fields that can be read; return whether all can."""
@@ -213,15 +213,15 @@ class QuoteBlockEditor(QWidget):
         self._on_row_changed()
         return True
 
-    def _draft_for(self, content: ServerContent) -> PartDraft | None:
+    def _sketch_for(self, content: ServerContent) -> PartSketch | None:
         if content.text in self._entered:
             return self._entered[content.text]
-        return draft_content(content.text, self._quote.name, self._catalogue)
+        return sketch_content(content.text, self._quote.name, self._catalogue)
 
     def _show_rows(self) -> None:
         quote = self._quote
-        rows = [_Row(row.text, f"{row.count} × {row.text}", self._draft_for(row)) for row in quote.contents]
-        chassis = self._device or draft_chassis(quote, {row.key: row.draft for row in rows}, self._catalogue)
+        rows = [_Row(row.text, f"{row.count} × {row.text}", self._sketch_for(row)) for row in quote.contents]
+        chassis = self._device or sketch_chassis(quote, {row.key: row.sketch for row in rows}, self._catalogue)
         chassis = chassis.with_values(self._chassis_values)
         if "bays" in self._chassis_values:
             assumed = tuple(name for name in chassis.values.get("assumed", ()) if name != "bays")
@@ -249,14 +249,14 @@ class QuoteBlockEditor(QWidget):
         self.form = None
         clear_layout(self._form_column)
         self.kind.setVisible(row is not None and row.key != _CHASSIS)
-        self.kind.setCurrentIndex(self.kind.findData(row.draft.group) if row and row.draft else 0)
-        self.all_data.setVisible(row is not None and row.draft is not None)
-        if row is not None and (draft := row.draft) is not None:
-            technical = [name for name in form_fields(draft) if name not in ("name", "number")]
-            names = [name for name in technical if self.all_data.isChecked() or name in draft.missing]
-            if draft.group in ("platforms", "switches"):
+        self.kind.setCurrentIndex(self.kind.findData(row.sketch.group) if row and row.sketch else 0)
+        self.all_data.setVisible(row is not None and row.sketch is not None)
+        if row is not None and (sketch := row.sketch) is not None:
+            technical = [name for name in form_fields(sketch) if name not in ("name", "number")]
+            names = [name for name in technical if self.all_data.isChecked() or name in sketch.missing]
+            if sketch.group in ("platforms", "switches"):
                 names.append("includes")
-            self.form = PartForm(draft, names, self._catalogue)
+            self.form = PartForm(sketch, names, self._catalogue)
             self.form.edited.connect(self._on_data_edited)
             self._form_column.addWidget(self.form)
         self._form_column.addStretch(1)
@@ -265,30 +265,30 @@ class QuoteBlockEditor(QWidget):
     def _on_data_edited(self) -> None:
         if self.form is None or self._selected is None:
             return
-        draft, errors = self.form.read()
+        sketch, errors = self.form.read()
         self.form.show_errors({name: error for name, error in errors.items() if error != tr("a value is required")})
         if self._selected == _CHASSIS:
             shown = self.server.chassis.values
-            entered = {name: draft.values[name] for name in self.form.controls if name in draft.values}
+            entered = {name: sketch.values[name] for name in self.form.controls if name in sketch.values}
             self._chassis_values |= {name: value for name, value in entered.items() if value != shown.get(name)}
         else:
-            self._entered[self._selected] = draft
+            self._entered[self._selected] = sketch
         self._show_rows()
 
     def _on_kind_chosen(self) -> None:
         if (row := self._current_row()) is None:
             return
         group = self.kind.currentData()
-        draft = draft_content(row.key, self._quote.name, self._catalogue) if group else None
-        if group and (draft is None or draft.group != group):
-            draft = draft_as(group, row.key, self._catalogue)
-        self._entered[row.key] = draft
+        sketch = sketch_content(row.key, self._quote.name, self._catalogue) if group else None
+        if group and (sketch is None or sketch.group != group):
+            sketch = sketch_as(group, row.key, self._catalogue)
+        self._entered[row.key] = sketch
         self._show_rows()
         self._show_form()
 
     def _select_incomplete_row(self) -> bool:
         """Select a row that lacks data, if any. The server comes last, because its contents supply some."""
-        incomplete = [index for index, row in enumerate(self._rows) if row.draft is not None and row.draft.errors()]
+        incomplete = [index for index, row in enumerate(self._rows) if row.sketch is not None and row.sketch.errors()]
         if incomplete:
             self.table.selectRow(min(incomplete, key=lambda index: not index))
         return bool(incomplete)

@@ -68,8 +68,10 @@ class RulesCard(Card):
     def refresh(self) -> None:
         """Show the rules that match the filters, with the project's values."""
         project = self._session.project
-        drafts = {key: draft for key, draft in self._session.drafts.items() if key.startswith(f"{self.path}.")}
-        state = (project.rules, project.preferences, drafts, self._query, self._changed_only)
+        rejected_inputs = {
+            key: rejected for key, rejected in self._session.rejected_inputs.items() if key.startswith(f"{self.path}.")
+        }
+        state = (project.rules, project.preferences, rejected_inputs, self._query, self._changed_only)
         # Fitting the rows to their text takes far longer than a keystroke in another field of the page may.
         if state == self._shown_state:
             return
@@ -100,12 +102,15 @@ class RulesCard(Card):
         rule = self.table.current_record()
         self.reset_button.setEnabled(
             rule is not None
-            and (rule.changed_from is not None or self.model.draft_key(rule, VALUE_COLUMN) in self._session.drafts)
+            and (
+                rule.changed_from is not None
+                or self.model.rejected_key(rule, VALUE_COLUMN) in self._session.rejected_inputs
+            )
         )
 
     def _on_reset(self) -> None:
         rule = self.table.current_record()
         self.table.setFocus()
-        self._session.drafts.drop(self.model.draft_key(rule, VALUE_COLUMN))
+        self._session.rejected_inputs.drop(self.model.rejected_key(rule, VALUE_COLUMN))
         self._session.apply_change(with_rule_value(self._session.project, rule, None), Text("Rule reset"))
         self.refresh()

@@ -110,7 +110,7 @@ class QuestionCard(Card):
         else:
             project = answer_question(project, question, option, known=known)
         for path in option.assignments:
-            self._session.drafts.drop(path)
+            self._session.rejected_inputs.drop(path)
         self._session.apply_change(project, question.text)
 
 

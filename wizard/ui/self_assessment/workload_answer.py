@@ -87,8 +87,8 @@ class WorkloadAnswer(QFrame):
 
     def _on_size(self, size: str) -> None:
         session = self._session
-        for path in [path for path in session.drafts if path.startswith(TOTALS_PATH)]:
-            session.drafts.drop(path)
+        for path in [path for path in session.rejected_inputs if path.startswith(TOTALS_PATH)]:
+            session.rejected_inputs.drop(path)
         session.apply_change(with_staff_size(session.project, size, i18n.current_language()), wording.STAFF_QUESTION)
         self.refresh()
 

@@ -102,7 +102,11 @@ class Workbench(QObject):
         """Whether there is a project to return to."""
         session = self.session
         project = self.session.project
-        return project != new_project(project.customer.language) or bool(session.drafts) or session.path is not None
+        return (
+            project != new_project(project.customer.language)
+            or bool(session.rejected_inputs)
+            or session.path is not None
+        )
 
     def preload_pages(self) -> None:
         """Import the step pages in the background and build the first one ahead of time."""

@@ -49,7 +49,7 @@ from wizard.ui.widgets.priced_choices import format_difference, format_side_chan
 from wizard.ui.widgets.results.dimmer import Dimmer
 
 BRANCH_PATH: Final = "sites:branch"
-"""The drafts are numbered by line, because a site's position in the project changes with the layout."""
+"""Rejected inputs are numbered by line, because a site's position in the project changes with the layout."""
 _VM_PARTS: Final = (
     EditableColumn("count", Text("VMs in each"), NumberCodec(whole=True)),
     EditableColumn("vcpus", Text("vCPU / VM"), NumberCodec("vCPU", whole=True)),

@@ -42,7 +42,7 @@ class BranchList(QWidget):
         project = self._session.project
         shapes = [LineShape.of(project, names) for names in branch_lines(project)]
         if shapes != [line.shape for line in self.lines]:
-            self._move_drafts(shapes)
+            self._move_rejected(shapes)
             self._rebuild(shapes)
         self.setVisible(bool(shapes))
         offer = self._offer() if shapes else None
@@ -55,20 +55,20 @@ class BranchList(QWidget):
         except self._session.services.faults:
             return None
 
-    def _move_drafts(self, shapes: list[LineShape]) -> None:
+    def _move_rejected(self, shapes: list[LineShape]) -> None:
         """Let each unfinished entry follow its line, and drop those that no field shows any longer."""
         session = self._session
         if len(shapes) != len(self.lines):
             numbers = {shape.names: number for number, shape in enumerate(shapes)}
-            session.drafts.move_rows(
+            session.rejected_inputs.move_rows(
                 BRANCH_PATH, {old: numbers.get(line.shape.names) for old, line in enumerate(self.lines)}
             )
             session.state_changed.emit()
         for number, shape in enumerate(shapes):
             if not shape.has_vm_fields:
-                session.drafts.drop(f"{BRANCH_PATH}.{number}.vms")
+                session.rejected_inputs.drop(f"{BRANCH_PATH}.{number}.vms")
             if not shape.has_count:
-                session.drafts.drop(f"{BRANCH_PATH}.{number}.count")
+                session.rejected_inputs.drop(f"{BRANCH_PATH}.{number}.count")
 
     def _rebuild(self, shapes: list[LineShape]) -> None:
         clear_layout(self._column)

@@ -16,7 +16,7 @@ from wizard.model.values.text import Text
 from wizard.self_assessment.questionnaire.open_answers import customer_problems
 from wizard.self_assessment.questions import open_question_problems
 from wizard.ui.state.session import Session
-from wizard.ui.state.undo import InputDraft
+from wizard.ui.state.undo import RejectedInput
 from wizard.ui.text import i18n
 from wizard.ui.text.field_paths import describe_field_error
 
@@ -27,9 +27,9 @@ _COST_PATHS: Final = ("offer.position", "offer.margin", "offer.markup", "offer.u
 def step_problems(session: Session, step: WizardStep) -> list[StepProblem]:
     """Return a step's problems: invalid input, sizing errors and open questions."""
     result = [
-        StepProblem(path, _describe_draft(path, draft), blocking=True)
-        for path, draft in session.drafts.items()
-        if _is_shown_at(session, path, step) and not draft.is_being_typed
+        StepProblem(path, _describe_rejected(path, rejected), blocking=True)
+        for path, rejected in session.rejected_inputs.items()
+        if _is_shown_at(session, path, step) and not rejected.is_being_typed
     ]
     from_step = step.problems(session.project, session.assessment)
     result += from_step
@@ -70,19 +70,19 @@ def blocking_problems(session: Session) -> tuple[Text, ...]:
 def invalid_entries(session: Session) -> list[Text]:
     """Return each invalid entry with its step and its error."""
     entries = []
-    for path, draft in session.drafts.items():
-        if draft.message:  # of a field with several parts, only the faulty ones have a message
+    for path, rejected in session.rejected_inputs.items():
+        if rejected.message:  # of a field with several parts, only the faulty ones have a message
             step = shown_step(step_for_field(path), plain=session.plain)
-            problem = _describe_draft(path, draft)
+            problem = _describe_rejected(path, rejected)
             entries.append(Text("{step}: {problem}", step=step.title, problem=problem))
     return entries
 
 
-def _describe_draft(path: str, draft: InputDraft) -> Text:
+def _describe_rejected(path: str, rejected: RejectedInput) -> Text:
     if path.startswith(_COST_PATHS):
         # The message quotes the input, and a customer may see the rail and Documents.
-        return Text("{name}: invalid entry", name=draft.name)
-    return Text("{name}: {message}", name=draft.name, message=draft.message)
+        return Text("{name}: invalid entry", name=rejected.name)
+    return Text("{name}: {message}", name=rejected.name, message=rejected.message)
 
 
 def _is_shown_at(session: Session, path: str, step: WizardStep) -> bool:

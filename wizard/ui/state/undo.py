@@ -13,7 +13,7 @@ _Key = TypeVar("_Key")
 
 
 @dataclass(frozen=True, slots=True)
-class InputDraft:
+class RejectedInput:
     """User input that cannot be parsed yet, kept verbatim with its error message."""
 
     text: str
@@ -28,42 +28,42 @@ class InputDraft:
 
 
 class Undoable(Generic[_Value, _Key]):
-    """Mixin for an object with an undo history and drafts of invalid input."""
+    """Mixin for an object with an undo history and rejected inputs."""
 
-    drafts: dict[_Key, InputDraft]
+    rejected_inputs: dict[_Key, RejectedInput]
     _history: UndoHistory[_Value]
 
     @property
     def dirty(self) -> bool:
-        """Whether there are unsaved changes or drafts."""
-        return self._history.dirty or bool(self.drafts)
+        """Whether there are unsaved changes or rejected inputs."""
+        return self._history.dirty or bool(self.rejected_inputs)
 
     @property
     def undo_name(self) -> Text | None:
         """The name of the change that undo would revert."""
-        key = self._draft_to_undo()
-        return self._history.undo_name if key is None else self.drafts[key].name
+        key = self._rejected_to_undo()
+        return self._history.undo_name if key is None else self.rejected_inputs[key].name
 
     @property
     def redo_name(self) -> Text | None:
         """The name of the change that redo would restore."""
         return self._history.redo_name
 
-    def _add_draft(self, key: _Key, draft: InputDraft) -> None:
+    def _add_rejected(self, key: _Key, rejected: RejectedInput) -> None:
         """Store invalid input as the user's last action."""
-        self.drafts.pop(key, None)
-        self.drafts[key] = replace(draft, steps_before=self._history.step_count)
+        self.rejected_inputs.pop(key, None)
+        self.rejected_inputs[key] = replace(rejected, steps_before=self._history.step_count)
 
-    def _draft_to_undo(self) -> _Key | None:
+    def _rejected_to_undo(self) -> _Key | None:
         """Return the key of the last invalid input, unless a change has followed it."""
-        for key, draft in reversed(self.drafts.items()):
-            if draft.origin is None and draft.steps_before >= self._history.step_count:
+        for key, rejected in reversed(self.rejected_inputs.items()):
+            if rejected.origin is None and rejected.steps_before >= self._history.step_count:
                 return key
         return None
 
-    def _undo_draft(self) -> bool:
+    def _undo_rejected(self) -> bool:
         """Discard an invalid input if it was the last action; return whether it was."""
-        key = self._draft_to_undo()
+        key = self._rejected_to_undo()
         if key is not None:
-            del self.drafts[key]
+            del self.rejected_inputs[key]
         return key is not None

@@ -44,7 +44,7 @@ from wizard.ui.widgets.graphics.tile import TileButton
 from wizard.ui.widgets.responsive_columns import ResponsiveColumns
 from wizard.ui.widgets.tables.table import RowsTable
 
-_DRAFT_PREFIXES: Final[dict[SiteLayout, tuple[str, ...]]] = {
+_INPUT_PREFIXES: Final[dict[SiteLayout, tuple[str, ...]]] = {
     "single": ("site", "availability.site_"),
     "rooms": ("site_links.rooms", "site_links.witness"),
     "standby": ("site_links.standby", "availability.site_"),
@@ -104,8 +104,8 @@ class LayoutChoice(Card):
         remaining = site_layouts(project)
         layouts = remaining if "single" in remaining else site_layouts(before) - remaining - {"single"}
         for layout in layouts:
-            for path in [path for path in self._session.drafts if path.startswith(_DRAFT_PREFIXES[layout])]:
-                self._session.drafts.drop(path)
+            for path in [path for path in self._session.rejected_inputs if path.startswith(_INPUT_PREFIXES[layout])]:
+                self._session.rejected_inputs.drop(path)
 
     def choose(self, project: Project, title: Text) -> None:
         """Make a project with another layout the current one."""

@@ -90,7 +90,7 @@ class TermsRow(UsualDetailsRow):
         }
         for path, is_shown in shown.items():
             field = self._by_path[path]
-            field.setVisible(is_shown or field.hasFocus() or path in self.session.drafts)
+            field.setVisible(is_shown or field.hasFocus() or path in self.session.rejected_inputs)
         self._show_optional_terms()
         self.show_details(state)
         self._ask_for(state, self._missing(state) | {point.action.template for point in self.points})

@@ -17,7 +17,7 @@ from wizard.offer.currency import change_currency, count_amounts, with_currency
 from wizard.offer.defaults import vat_countries
 from wizard.offer.items.position_edits import parse_currency
 from wizard.ui.state.session import Session
-from wizard.ui.state.undo import InputDraft
+from wizard.ui.state.undo import RejectedInput
 from wizard.ui.text import i18n
 from wizard.ui.text.countries import currency_codes
 from wizard.ui.text.i18n import localise, tr
@@ -101,18 +101,18 @@ class CurrencyField(FormField):
         return combo
 
     def refresh(self) -> None:
-        """Show the drafts if there are any, otherwise the project's value."""
-        drafts = self.session.drafts
+        """Show the rejected inputs if there are any, otherwise the project's value."""
+        rejected_inputs = self.session.rejected_inputs
         value = self.value()
         message = ""
         for name, _, entry, _ in _SUBFIELDS:
-            draft = drafts.get(f"{self.path}.{name}")
+            rejected = rejected_inputs.get(f"{self.path}.{name}")
             edit = self.edits[name]
-            text = draft.text if draft else entry.to_text(getattr(value, name, None), i18n.current_language())
-            if edit.text() != text and not (edit.hasFocus() and draft is None and value is not None):
+            text = rejected.text if rejected else entry.to_text(getattr(value, name, None), i18n.current_language())
+            if edit.text() != text and not (edit.hasFocus() and rejected is None and value is not None):
                 edit.setText(text)
-            message = message or (draft.message if draft else "")
-            set_style_property(self._controls[name], "invalid", bool(draft and draft.message))
+            message = message or (rejected.message if rejected else "")
+            set_style_property(self._controls[name], "invalid", bool(rejected and rejected.message))
         self.show_error(message)
         self._show_conversion()
 
@@ -170,7 +170,7 @@ class CurrencyField(FormField):
                 errors = {"code": describe_input_error(error)}
             else:
                 for name in texts:
-                    self.session.drafts.drop(f"{self.path}.{name}")
+                    self.session.rejected_inputs.drop(f"{self.path}.{name}")
                 self.session.apply_change(project, self.name, self.path)
                 self._conversion = _Conversion(
                     origin, self.session.project, bool(values) and not project.offer.currency
@@ -180,7 +180,7 @@ class CurrencyField(FormField):
         missing = tr("enter all three: code, rate and date")
         for name, text in texts.items():
             message = errors.get(name, "" if errors or text.strip() else missing)
-            self.session.store_draft(f"{self.path}.{name}", InputDraft(text, message, self.name), self.path)
+            self.session.store_rejected(f"{self.path}.{name}", RejectedInput(text, message, self.name), self.path)
         self.refresh()
 
     def _parse_inputs(self, texts: dict[str, str]) -> tuple[dict[str, Any] | None, dict[str, str]]:

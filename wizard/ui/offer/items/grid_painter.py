@@ -50,7 +50,7 @@ class GridPainter(CellEditDelegate):
         painter.setFont(self._view.font())
         if isinstance(row, HeadingRow) and row.kind == "location":
             painter.fillRect(rect, theme.colour("surface"))
-        if model.draft_key(row, column) in self._session.drafts:
+        if model.rejected_key(row, column) in self._session.rejected_inputs:
             super().paint_content(painter, rect, index)
         elif index.column() == _ITEM:
             self._paint_item(painter, rect, row)

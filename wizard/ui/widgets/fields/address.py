@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from wizard.model.labels.field_table import FIELDS
 from wizard.ui.state.session import Session
-from wizard.ui.state.undo import InputDraft
+from wizard.ui.state.undo import RejectedInput
 from wizard.ui.text.i18n import localise
 from wizard.ui.text.parsers import INPUT_ERRORS, describe_input_error
 from wizard.ui.widgets.fields.form import FormField
@@ -33,20 +33,20 @@ class AddressField(FormField):
         self.build_layout(self.edit)
 
     def refresh(self) -> None:
-        """Show the draft if there is one, otherwise the project's value."""
-        draft = self.session.drafts.get(self.path)
-        text = self.value() if draft is None else draft.text
+        """Show the rejected input if there is one, otherwise the project's value."""
+        rejected = self.session.rejected_inputs.get(self.path)
+        text = self.value() if rejected is None else rejected.text
         if self.edit.toPlainText() != text:
             self.edit.set_text_silently(text)
-        self.show_error(draft.message if draft else "")
+        self.show_error(rejected.message if rejected else "")
 
     def _on_edited(self) -> None:
         text = self.edit.toPlainText()
         try:
             project = self.project_with_value(text)
         except INPUT_ERRORS as error:
-            self.session.store_draft(self.path, InputDraft(text, describe_input_error(error), self.name))
+            self.session.store_rejected(self.path, RejectedInput(text, describe_input_error(error), self.name))
         else:
-            self.session.drafts.drop(self.path)
+            self.session.rejected_inputs.drop(self.path)
             self.session.apply_change(project, self.name, self.path)
         self.refresh()

@@ -21,7 +21,7 @@ class DefaultValueField(LineField):
 
     def is_set(self) -> bool:
         """Return whether the value is other than the assumed one. A stated retention has no assumed periods."""
-        if self.path in self.session.drafts or self.path.startswith(RETENTION_PREFIX):
+        if self.path in self.session.rejected_inputs or self.path.startswith(RETENTION_PREFIX):
             return super().is_set()
         return super().is_set() and (self._default() == "restore" or Fraction(self._default()) != self.value())
 

@@ -24,7 +24,7 @@ from wizard.model.values.faults import InputFault
 from wizard.model.values.text import Text
 from wizard.project.answers import get_answer, is_answered, with_answer
 from wizard.ui.state.session import Session
-from wizard.ui.state.undo import InputDraft
+from wizard.ui.state.undo import RejectedInput
 from wizard.ui.text import i18n
 from wizard.ui.text.i18n import escape_tooltip, localise, tr
 from wizard.ui.text.parsers import INPUT_ERRORS, FieldCodec, describe_input_error
@@ -195,7 +195,7 @@ class FormField(QWidget):
 
     def is_set(self) -> bool:
         """Return whether the field holds invalid input, or a value other than its default."""
-        if self.path in self.session.drafts:
+        if self.path in self.session.rejected_inputs:
             return True
         if self.path in FIELDS and self.value() in (None, FIELDS[self.path].assumed):
             return False
@@ -257,13 +257,13 @@ class LineField(FormField):
         return self.edit
 
     def refresh(self) -> None:
-        """Show the draft or else the value; input that already parses to the value is left as typed."""
-        draft = self.session.drafts.get(self.path)
-        if draft is not None:
-            self._set_text(draft.text)
+        """Show the rejected input or else the value; input that already parses to the value is left as typed."""
+        rejected = self.session.rejected_inputs.get(self.path)
+        if rejected is not None:
+            self._set_text(rejected.text)
         elif not (self.edit.hasFocus() and self._parses_to_current_value(self.edit.text())):
             self._set_text(self.stored_text())
-        self._show_validation(draft.message if draft else "")
+        self._show_validation(rejected.message if rejected else "")
 
     def _parses_to_current_value(self, text: str) -> bool:
         try:
@@ -284,21 +284,21 @@ class LineField(FormField):
             value = self.entry.parse(text, i18n.current_language())
             self._commit_value(value)
         except INPUT_ERRORS as error:
-            self._keep_draft(text, describe_input_error(error))
+            self._keep_rejected(text, describe_input_error(error))
 
     def _commit_value(self, value: Any) -> None:
         project = self.project_with_value(value)
-        self.session.drafts.drop(self.path)
+        self.session.rejected_inputs.drop(self.path)
         self.session.apply_change(project, self.name, self.path)
         self._show_validation("")
 
-    def _keep_draft(self, text: str, message: str) -> None:
-        self.session.store_draft(self.path, InputDraft(text, message, self.name))
+    def _keep_rejected(self, text: str, message: str) -> None:
+        self.session.store_rejected(self.path, RejectedInput(text, message, self.name))
         self._show_validation(message)
 
     def _on_editing_finished(self) -> None:
         self.session.end_edit()
-        if self.path not in self.session.drafts:
+        if self.path not in self.session.rejected_inputs:
             # A row's field also loses focus when that row is deleted.
             with suppress(IndexError):
                 self._set_text(self.stored_text())

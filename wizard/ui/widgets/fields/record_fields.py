@@ -11,7 +11,7 @@ from PySide6.QtWidgets import QApplication, QWidget
 from wizard.model.inputs.project import Project
 from wizard.ui.models.columns import EditableColumn
 from wizard.ui.state.session import Session
-from wizard.ui.state.undo import InputDraft
+from wizard.ui.state.undo import RejectedInput
 from wizard.ui.text.i18n import tr
 from wizard.ui.widgets.base import not_none, set_style_property
 from wizard.ui.widgets.collapsible import unfold
@@ -19,7 +19,7 @@ from wizard.ui.widgets.fields.form import ChoiceField, LineField
 from wizard.ui.widgets.fields.record_form import RecordAttempt, RecordForm, option_text, rounded_text
 
 _SEPARATOR: Final = "\t"
-"""Separates the texts of the fields in the record's draft, and the cells that a spreadsheet copies."""
+"""Separates the texts of the fields in the record's rejected input, and the cells that a spreadsheet copies."""
 
 
 class PartLine(LineField):
@@ -61,7 +61,7 @@ class PartLine(LineField):
 
     def _on_editing_finished(self) -> None:
         self.session.end_edit()
-        if self._record.draft is None:
+        if self._record.rejected is None:
             super()._on_editing_finished()
 
 
@@ -102,14 +102,14 @@ class PartChoice(ChoiceField):
 
 
 class RecordFields(QObject):
-    """Until all fields are valid, their texts are one draft. It is marked only once the focus has left them."""
+    """Until all fields are valid, their texts are one rejected input. It is marked once the focus leaves them."""
 
     shown = Signal()
     table_pasted = Signal(str, str)
     """Carries the key of the field and the text, if the owner has set ``takes_tables``."""
 
     def __init__(self, session: Session, path: str, form: RecordForm, owner: QWidget, new_path: str = "") -> None:
-        """``new_path`` is the key of the draft while there is no record, for a row whose position can change."""
+        """``new_path`` is the key of rejected input while there is no record, for a row that can move."""
         super().__init__(owner)
         self.session = session
         self.path = path
@@ -131,26 +131,26 @@ class RecordFields(QObject):
         return self._form.read(self.session.project)
 
     @property
-    def draft(self) -> InputDraft | None:
+    def rejected(self) -> RejectedInput | None:
         """The texts that could not be stored."""
-        return self.session.drafts.get(self._draft_path(self.session.project))
+        return self.session.rejected_inputs.get(self._rejected_path(self.session.project))
 
-    def _draft_path(self, project: Project) -> str:
+    def _rejected_path(self, project: Project) -> str:
         return self._new_path if self._form.read(project) is None else self.path
 
     def refresh(self) -> None:
-        """Show the draft, or else the stored record."""
-        draft = self.draft
-        texts = {} if draft is None else dict(zip(self.fields, draft.text.split(_SEPARATOR), strict=False))
+        """Show the rejected input, or else the stored record."""
+        rejected = self.rejected
+        texts = {} if rejected is None else dict(zip(self.fields, rejected.text.split(_SEPARATOR), strict=False))
         problem = RecordAttempt(None)
-        if draft is not None and not draft.is_being_typed:
+        if rejected is not None and not rejected.is_being_typed:
             problem = self._form.attempt(self.session.project, texts)
         for key, field in self.fields.items():
             is_faulty = key in problem.faulty
             field.show_part(texts.get(key), problem.message if is_faulty else "")
             control = not_none(field.focusProxy())
             set_style_property(control, "unanswered", is_faulty and problem.is_incomplete)
-            if draft is not None or field.path not in self.session.drafts:
+            if rejected is not None or field.path not in self.session.rejected_inputs:
                 set_style_property(control, "invalid", is_faulty and not problem.is_incomplete)
         self.problem = problem
         self.shown.emit()
@@ -163,27 +163,29 @@ class RecordFields(QObject):
         return bool(self.problem.faulty)
 
     def apply_texts(self, field_path: str) -> None:
-        """Store the record if it is complete, and a draft otherwise."""
+        """Store the record if it is complete, and a rejected input otherwise."""
         session = self.session
         texts = {key: field.entered_text().replace(_SEPARATOR, " ") for key, field in self.fields.items()}
         attempt = self._form.attempt(session.project, texts)
-        session.drafts.drop(field_path)  # A recovery copy of version 0.8.0 has a draft for each cell.
+        session.rejected_inputs.drop(field_path)  # A recovery copy of version 0.8.0 has a rejected input for each cell.
         if attempt.project is not None:
-            session.drafts.drop(self._draft_path(session.project))
+            session.rejected_inputs.drop(self._rejected_path(session.project))
             session.apply_change(attempt.project, self._form.name, field_path)
         else:
             message = tr("a row is incomplete") if attempt.is_incomplete else attempt.message
-            draft = InputDraft(_SEPARATOR.join(texts.values()), message, self._form.name, is_being_typed=True)
-            # A draft takes back the earlier keystrokes in this field, which may be those that completed the record.
-            session.store_draft(self._draft_path(session.project_before_edit(field_path)), draft, field_path)
+            rejected = RejectedInput(_SEPARATOR.join(texts.values()), message, self._form.name, is_being_typed=True)
+            # Rejecting takes back the earlier keystrokes in this field, which may have completed the record.
+            session.store_rejected(self._rejected_path(session.project_before_edit(field_path)), rejected, field_path)
         self.refresh()
 
     def _on_focus_changed(self, old: QWidget | None, new: QWidget | None) -> None:
         if not self._contains(old) or self._contains(new):
             return
-        draft = self.draft
-        if draft is not None and draft.is_being_typed:
-            self.session.drafts[self._draft_path(self.session.project)] = replace(draft, is_being_typed=False)
+        rejected = self.rejected
+        if rejected is not None and rejected.is_being_typed:
+            self.session.rejected_inputs[self._rejected_path(self.session.project)] = replace(
+                rejected, is_being_typed=False
+            )
             self.session.state_changed.emit()
             self.refresh()
 

@@ -74,7 +74,7 @@ class RecordForm:
 
 
 def option_text(value: object) -> str:
-    """Return what stands for an entry of a list in a draft, in any language."""
+    """Return what stands for an entry of a list in a rejected input, in any language."""
     return "" if value is None else str(value)
 
 

@@ -103,15 +103,15 @@ class SearchField(LineField):
         self._previous_length = len(text)
         self._searching = False
         super()._on_edited(text)
-        if self.path not in self.session.drafts:
+        if self.path not in self.session.rejected_inputs:
             not_none(self.combo.search_completer.popup()).hide()
             if text_grew:
                 self._autocomplete(text)
 
-    def _keep_draft(self, text: str, message: str) -> None:
+    def _keep_rejected(self, text: str, message: str) -> None:
         # Input that still matches some names is incomplete, not wrong.
         self._searching = self.combo.show_matches(text)
-        super()._keep_draft(text, message)
+        super()._keep_rejected(text, message)
 
     def _autocomplete(self, text: str) -> None:
         """Append the rest of the matched name as a selection, so that the next keystroke replaces it."""
@@ -128,15 +128,15 @@ class SearchField(LineField):
     def _on_editing_finished(self) -> None:
         self._searching = False
         code = self.entry.as_code(self.edit.text())
-        if self.path in self.session.drafts and code in self.entry.names:
+        if self.path in self.session.rejected_inputs and code in self.entry.names:
             self._commit_value(code)
         super()._on_editing_finished()
-        draft = self.session.drafts.get(self.path)
-        self._show_validation(draft.message if draft else "")
+        rejected = self.session.rejected_inputs.get(self.path)
+        self._show_validation(rejected.message if rejected else "")
 
     def _on_activated(self, index: int) -> None:
         value = self.combo.itemData(index)
-        self.session.drafts.drop(self.path)
+        self.session.rejected_inputs.drop(self.path)
         self.apply_value(value)
         self._show_validation("")
 

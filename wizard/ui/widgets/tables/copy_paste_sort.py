@@ -78,7 +78,7 @@ class SpreadsheetController(QObject):
         row_indices = view.selected_rows()
         columns = self._selected_columns()
         with_header = view.copy_includes_header()
-        drafts = model.session.drafts
+        rejected_inputs = model.session.rejected_inputs
         rows = model.rows
         project = model.session.project
         language = i18n.current_language()
@@ -88,9 +88,9 @@ class SpreadsheetController(QObject):
             # Most values repeat in a large table, so format each only once.
             texts = {value: column.clipboard_text(value, project, language) for value in set(values)}
             cells = [texts[value] for value in values]
-            for offset, row_index in enumerate(row_indices if drafts else ()):
-                if (draft := drafts.get(f"{model.path}.{row_index}.{column.key}")) is not None:
-                    cells[offset] = draft.text
+            for offset, row_index in enumerate(row_indices if rejected_inputs else ()):
+                if (rejected := rejected_inputs.get(f"{model.path}.{row_index}.{column.key}")) is not None:
+                    cells[offset] = rejected.text
             return cells
 
         titles = [[column.title.render(language) for column in columns]] if with_header else []
@@ -181,7 +181,7 @@ class SpreadsheetController(QObject):
         def apply_result(result: tuple[PastedRows, PasteResult]) -> None:
             mapped, pasted = result
             if start is not None:
-                self._model.move_drafts(range(start))
+                self._model.move_rejected(range(start))
             self._apply_paste(pasted, key=f"{self._model.path}+")
             self.table_appended.emit(AppendedTable(table, detected, mapped, len(pasted.rows) - len(mapped.cells)))
 
@@ -211,7 +211,7 @@ class SpreadsheetController(QObject):
 
         def apply_result(pasted: PasteResult) -> None:
             for key in keys:
-                model.session.drafts.drop(key)
+                model.session.rejected_inputs.drop(key)
             self._apply_paste(pasted)
 
         self._run_row_task(
@@ -257,16 +257,18 @@ class SpreadsheetController(QObject):
         )
 
     def _apply_paste(self, pasted: PasteResult, key: str | None = None) -> None:
-        """Apply pasted rows as one undo step and keep unparsable cells as drafts."""
+        """Apply pasted rows as one undo step and keep unparsable cells as rejected inputs."""
         session = self._model.session
         before = session.project
         self._model.replace_rows(pasted.rows, Text("{table}: pasted", table=self._name), key)
-        drafts = {f"{self._model.path}.{row}.{name}": draft for (row, name), draft in pasted.drafts.items()}
+        rejected_inputs = {
+            f"{self._model.path}.{row}.{name}": rejected for (row, name), rejected in pasted.rejected_inputs.items()
+        }
         if session.project is before:  # no cell was valid, so there is no change to undo them with
-            for path, draft in drafts.items():
-                session.store_draft(path, draft)
+            for path, rejected in rejected_inputs.items():
+                session.store_rejected(path, rejected)
         else:
-            session.drafts.store_with_change(drafts)
+            session.rejected_inputs.store_with_change(rejected_inputs)
         self.changed.emit()
 
     def _selected_columns(self) -> Sequence[EditableColumn]:

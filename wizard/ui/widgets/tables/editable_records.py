@@ -190,16 +190,18 @@ class RejectedInputNotice(QWidget):
 
     def refresh(self) -> None:
         """Show the currently rejected input."""
-        drafts = [draft for key, draft in self._session.drafts.items() if key.startswith(f"{self._path}.")]
-        self.setVisible(bool(drafts))
-        lines = [
-            f"{localise(draft.name)}: {tr('“{key}”', key=draft.text[:60])}: {draft.message}"
-            for draft in drafts[:_MAX_MESSAGES]
+        rejected_inputs = [
+            rejected for key, rejected in self._session.rejected_inputs.items() if key.startswith(f"{self._path}.")
         ]
-        if len(drafts) > _MAX_MESSAGES:
-            lines.append(tr("and {n} more", n=len(drafts) - _MAX_MESSAGES))
+        self.setVisible(bool(rejected_inputs))
+        lines = [
+            f"{localise(rejected.name)}: {tr('“{key}”', key=rejected.text[:60])}: {rejected.message}"
+            for rejected in rejected_inputs[:_MAX_MESSAGES]
+        ]
+        if len(rejected_inputs) > _MAX_MESSAGES:
+            lines.append(tr("and {n} more", n=len(rejected_inputs) - _MAX_MESSAGES))
         if lines:
             self.notice.set_message("blocker", tr("Not applied; the offer is unchanged"), "\n".join(lines))
 
     def _on_discard(self) -> None:
-        self._session.drafts.drop_below(self._path)
+        self._session.rejected_inputs.drop_below(self._path)

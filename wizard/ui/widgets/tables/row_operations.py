@@ -13,17 +13,17 @@ from wizard.model.values.faults import InputFault
 from wizard.model.values.text import Text
 from wizard.project.answers import validated_copy
 from wizard.ui.models.columns import EditableColumn
-from wizard.ui.state.undo import InputDraft
+from wizard.ui.state.undo import RejectedInput
 from wizard.ui.text import i18n
 from wizard.ui.text.parsers import describe_input_error
 
 
 @dataclass(frozen=True)
 class PasteResult:
-    """The rows after a paste, and drafts of the unparsable cells keyed by row and column."""
+    """The rows after a paste, and the input of the unparsable cells, keyed by row and column."""
 
     rows: tuple[BaseModel, ...]
-    drafts: Mapping[tuple[int, str], InputDraft]
+    rejected_inputs: Mapping[tuple[int, str], RejectedInput]
 
 
 def fill_rows(
@@ -39,15 +39,15 @@ def fill_rows(
     A cell is either text for ``parse_cell`` or a number that has already been parsed.
     """
     result = list(rows)
-    drafts = dict[tuple[int, str], InputDraft]()
+    rejected_inputs = dict[tuple[int, str], RejectedInput]()
     for row_index, cells in with_checkpoints(list(zip(row_indices, lines, strict=True))):
         if row_index >= len(result):
             row = create_row()
             if row is None:
                 break
             result.append(row)
-        result[row_index] = _fill_row(result[row_index], row_index, cells, columns, parse_cell, drafts)
-    return PasteResult(tuple(result), drafts)
+        result[row_index] = _fill_row(result[row_index], row_index, cells, columns, parse_cell, rejected_inputs)
+    return PasteResult(tuple(result), rejected_inputs)
 
 
 def _fill_row(
@@ -56,14 +56,14 @@ def _fill_row(
     cells: Sequence[str | int],
     columns: Sequence[EditableColumn | None],
     parse_cell: Callable[[EditableColumn, str], Any],
-    drafts: dict[tuple[int, str], InputDraft],
+    rejected_inputs: dict[tuple[int, str], RejectedInput],
 ) -> BaseModel:
     values: dict[str, Any] = {}
     texts: dict[str, str] = {}
 
     def reject_cell(column: EditableColumn, cell: str, message: str) -> None:
         name = Text("{column}, row {row}", column=column.title, row=row_index + 1)
-        drafts[row_index, column.key] = InputDraft(cell, message, name)
+        rejected_inputs[row_index, column.key] = RejectedInput(cell, message, name)
 
     for column, cell in zip(columns, cells, strict=False):
         if column is None or (not str(cell).strip() and _has_default_value(row, column)):

@@ -45,7 +45,7 @@ _MAX_TEXT_LENGTH: Final = 300
 
 
 @dataclass(frozen=True, slots=True)
-class PartDraft:
+class PartSketch:
     """The known values of a part in one of the catalogue's lists."""
 
     group: str
@@ -57,8 +57,8 @@ class PartDraft:
     def model(self) -> type[Part]:
         return PART_MODELS[self.group]
 
-    def with_answers(self, answers: Values) -> PartDraft:
-        """Return the draft with values that the user has entered, which are no longer assumed."""
+    def with_answers(self, answers: Values) -> PartSketch:
+        """Return the sketch with values that the user has entered, which are no longer assumed."""
         assumed = tuple(name for name in self.values.get("assumed", ()) if answers.get(name) is None)
         return self.with_values({**answers, "assumed": assumed})
 
@@ -67,8 +67,8 @@ class PartDraft:
         """The fields to ask for."""
         return tuple(dict.fromkeys((*self.errors(), *self.doubtful)))
 
-    def with_values(self, values: Values) -> PartDraft:
-        """Return the draft with further values; None removes one."""
+    def with_values(self, values: Values) -> PartSketch:
+        """Return the sketch with further values; None removes one."""
         merged = {**self.values, **values}
         if merged.get("bytes") != self.values.get("bytes"):
             merged.pop("label", None)
@@ -93,7 +93,7 @@ class PartDraft:
             yield from ((str(detail["loc"][0]), Text("this value is not possible")) for detail in error.errors())
 
     def build(self, part_id: str) -> Part:
-        """Return the part; the draft must have no errors."""
+        """Return the part; the sketch must have no errors."""
         values = {**self.values, "id": part_id}
         if issubclass(self.model, Drive):
             size = values["bytes"]
@@ -101,11 +101,11 @@ class PartDraft:
         return self.model.model_validate(values)
 
 
-def draft_of(part: Part, group: str) -> PartDraft:
+def sketch_of(part: Part, group: str) -> PartSketch:
     """Return all values of an existing part."""
     values = {name: _plain(getattr(part, name)) for name in PART_MODELS[group].model_fields if name != "price"}
     values["server_maker"] = part.server_maker or None
-    return PartDraft(group, {name: value for name, value in values.items() if value is not None})
+    return PartSketch(group, {name: value for name, value in values.items() if value is not None})
 
 
 def _plain(value: Any) -> Any:

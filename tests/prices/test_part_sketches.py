@@ -10,9 +10,9 @@ from wizard.model.parts.catalogue import Part
 from wizard.model.values.text import ENGLISH
 from wizard.persistence.catalogues import bundled_catalogue
 from wizard.prices.catalogue.part_edits import change_part
-from wizard.prices.parts.described_parts import draft_part
+from wizard.prices.parts.described_parts import sketch_part
 from wizard.prices.parts.field_labels import FIELD_LABELS, field_label
-from wizard.prices.parts.part_drafts import PART_MODELS, draft_of
+from wizard.prices.parts.part_sketches import PART_MODELS, sketch_of
 
 CATALOGUE = bundled_catalogue()
 
@@ -21,7 +21,7 @@ def test_every_bundled_part_survives_the_form():
     for group, parts in CATALOGUE.groups.items():
         assert PART_MODELS[group].model_fields.keys() - Part.model_fields.keys() - {"label"} <= FIELD_LABELS.keys()
         for part in parts:
-            draft = draft_of(part, group).with_values({"price": part.price})
+            draft = sketch_of(part, group).with_values({"price": part.price})
             assert (draft.errors(), draft.build(part.id)) == ({}, part)
 
 
@@ -50,7 +50,7 @@ def test_a_message_can_name_every_field_of_a_part():
     ],
 )
 def test_only_missing_facts_are_asked(text, values, missing):
-    draft = draft_part(text, CATALOGUE)
+    draft = sketch_part(text, CATALOGUE)
     assert {name: draft.values[name] for name in values} == values
     assert set(draft.missing) == missing
 
@@ -67,7 +67,7 @@ def test_only_missing_facts_are_asked(text, values, missing):
     ],
 )
 def test_errors_name_their_field(part, group, values, message):
-    errors = draft_of(CATALOGUE.parts[part], group).with_values(values).errors()
+    errors = sketch_of(CATALOGUE.parts[part], group).with_values(values).errors()
     assert errors.keys() == values.keys()
     assert message in str(*errors.values())
 
@@ -79,5 +79,5 @@ def test_catalogue_schema():
 def test_a_server_value_that_the_seller_enters_or_unticks_is_no_longer_estimated():
     server = CATALOGUE.parts["dl145-g11"]
     assert server.estimated == ("bays", "nvme_bays", "slots")
-    draft = draft_of(server, "platforms").with_values({"pcie_slots": 2, "estimated": ("bays", "slots")})
+    draft = sketch_of(server, "platforms").with_values({"pcie_slots": 2, "estimated": ("bays", "slots")})
     assert change_part(CATALOGUE, server.id, draft, DAY, ENGLISH).parts[server.id].estimated == ("bays",)
