@@ -17,10 +17,11 @@ from wizard.documents.drawings.scene import (
     first_fitting_text,
 )
 from wizard.documents.wording.formatting import MAX_NAME_LENGTH, Formatter
-from wizard.documents.wording.locations import MAX_RACK_UNITS, location_title, rack_contents
+from wizard.documents.wording.locations import location_title
 from wizard.model.labels.names import ENDPOINT_LABELS, ROLE_LABELS, abbreviate_names
 from wizard.model.results.design import Design
 from wizard.model.results.location import RackDevices
+from wizard.model.results.racks import MAX_RACK_UNITS, place_in_racks
 from wizard.model.values.text import Text
 
 MAX_DRAWN_RACKS = 4
@@ -63,7 +64,7 @@ def build_rack_elevations(design: Design, formatter: Formatter) -> list[RackElev
     racks = []
     for location in design.locations:
         mounted = [_mounted_device(devices, formatter) for devices in location.devices]
-        contents = rack_contents(location)
+        contents = place_in_racks(location.devices, location.racks)
         site = location_title(location, design, formatter)
         for number, indexes in enumerate(contents, start=1):
             name = Text("{site}, rack {n}", site=site, n=number) if site else Text("Rack {n}", n=number)

@@ -11,10 +11,10 @@ from wizard.model.labels.names import abbreviate_names
 from wizard.model.parts.standby import standby_site_label
 from wizard.model.results.design import Design
 from wizard.model.results.location import FreePorts, Location, LocationLink, describe_free_ports, location_label
+from wizard.model.results.racks import place_in_racks
 from wizard.model.values.text import Text
 from wizard.model.values.units import GB, MB
 
-MAX_RACK_UNITS = 42
 LOCATION_TITLE = Text("Location")
 SPACE_TITLE = Text("Space")
 POWER_TITLE = Text("Power and cooling")
@@ -51,28 +51,6 @@ def location_title(location: Location, design: Design, formatter: Formatter) -> 
     return formatter.render(Text("{site}, at one of them in addition", site=name)) if is_one_of_many else name
 
 
-def rack_contents(location: Location) -> list[list[int]]:
-    """Return for each rack of a location the indexes of its ``devices``, from the bottom up."""
-    by_height = sorted(
-        enumerate(location.devices),
-        key=lambda pair: (
-            pair[1].kind != "ups",
-            pair[1].kind in ("switch", "array", "other"),
-            pair[1].kind == "compute",
-        ),
-    )
-    units = [index for index, devices in by_height for _ in range(devices.count)]
-    racks: list[list[int]] = []
-    for first in range(location.racks):
-        height = MAX_RACK_UNITS
-        for index in units[first :: location.racks]:
-            if (height := height + location.devices[index].rack_units) > MAX_RACK_UNITS:
-                racks.append([])
-                height = location.devices[index].rack_units
-            racks[-1].append(index)
-    return racks
-
-
 def describe_space(location: Location, formatter: Formatter) -> str:
     """Return the space in the racks of a location, and for its towers."""
     towers = formatter.render(Text("{n:tower server|tower servers}", n=location.towers)) if location.towers else ""
@@ -81,7 +59,8 @@ def describe_space(location: Location, formatter: Formatter) -> str:
 
 def _describe_racks(location: Location, formatter: Formatter) -> str:
     """Return the rack units of a location, or its racks with the height of the fullest."""
-    heights = [sum(location.devices[index].rack_units for index in rack) for rack in rack_contents(location)]
+    racks = place_in_racks(location.devices, location.racks)
+    heights = [sum(location.devices[index].rack_units for index in rack) for rack in racks]
     if len(heights) <= 1:
         return formatter.quantity(location.power.rack_units, "U") if location.power.rack_units else ""
     height = formatter.quantity(max(heights), "U")
