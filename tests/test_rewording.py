@@ -1,4 +1,22 @@
-"""Nothing that a project stores depends on the wording of a sentence or label."""
+"""Nothing that a project stores depends on the wording of a sentence or label.
+
+A project refers to the program's statements by key. This test replaces every template, and compares the results.
+
+- Accepted warning: ``Finding.key``: the rule, or ``rule/name`` if it has several warnings. It is the same for all
+  figures and sites. Example: ``cluster.racks/crush-rule``.
+- Tender link: ``Proof.key``: the subject, or a name with the values that tell its figures apart. Example:
+  ``ports/25/SFP28``.
+- Tender answer: The buyer's sheet, row and text. An answer without a sheet belongs to the longest list. Example:
+  ``Servers``, 4, ``At least 3 servers``.
+- Machine of a tender section: The buyer's headings down to the unclear one, so its rows may change. Example: ``Lot 1``,
+  ``HCI appliance``.
+- Import note: ``ImportNote.key``, if the program must recognise the note. Example: ``sites``.
+- VM group of the self-assessment: Its name, which the user may change. ``stored_as`` in ``resources/questions.toml``
+  lists every name that it has had. Example: ``Shared files``.
+
+``tests/engine/test_warning_keys.py`` fails if two warnings share a key. Files of 0.1.0 and 0.2.0 hold checksums and
+English labels instead, which ``persistence/earlier_keys.py`` translates. An unknown checksum accepts nothing.
+"""
 
 import json
 import subprocess

@@ -1,6 +1,27 @@
 """The laws of documents hold for seeded deals, and each of them notices a planted fault.
 
 ``RACKWRIGHT_EXAMPLES=200`` checks that many deals.
+
+They are checked in the offer, the bill of materials, the workbook and the slides, in both languages:
+
+1. No word stands without its subject, such as “restore” without a backup. A denial or an option may name what is
+   absent.
+2. No note for the seller appears, and no paragraph appears twice.
+3. Every amount in prose is an item, a total, an option, the budget, a licence estimate, a revision's difference or a
+   figure of the business case.
+4. A labelled figure has one value, within a file and between files.
+5. A missing backup, a manual failover and a possible data loss are each stated.
+6. Work that the design needs is either sold or excluded.
+7. Renaming a custom item changes no other sentence, date or exclusion. Only ``OwnPosition.marked_services`` says what
+   it includes, and ``tests/documents/test_custom_services.py`` checks this. A revision that 0.11.0 or earlier sent
+   keeps the promises that its names stood for.
+8. If two revisions print different scopes, terms or amounts, the later one has a row for it.
+   ``tests/sending/test_revision_scope.py`` checks this.
+9. Every file has the same conditions, and a changed trade-off, licence amount or limit changes them.
+   ``Offer.conditions`` is built once and stored with a sent revision. ``tests/support/documents/condition_laws.py`` has
+   these laws.
+10. A limit that can cost money, such as a backup over a link, is stated exactly if the design has it. ``limit_laws.py``
+   beside it has a law for each.
 """
 
 from decimal import Decimal

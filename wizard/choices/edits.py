@@ -1,4 +1,10 @@
-"""What an edit in the window does to a project, besides changing the answer itself."""
+"""What an edit in the window does to a project, besides changing the answer itself.
+
+Every edit in the window passes through ``complete_edit``, and so do those of the tests' deals. It stores the trade-offs
+on show as ``budget.concessions``, which then replace the budget's search (``engine/requirements/held_trade_offs.py``).
+Opening a file stores nothing. An edit that comes before the budget's sizing gets its trade-offs afterwards, through
+``EarlyEdits``. The field is no answer: the fingerprint and the comparison with a sent revision leave it out.
+"""
 
 from __future__ import annotations
 

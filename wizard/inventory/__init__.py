@@ -1,5 +1,7 @@
 """Turn imported or pasted inventories into a project’s workload.
 
+Start with ``read_inventory.py``. ``formats`` has a module for each tool's export, and ``reading`` reads their lists.
+
 ``project.inventory`` holds every imported VM and host with the user's choices; the engine reads only its notes, as
 assumptions. ``regrouping.py`` derives ``workload.groups`` from it, and a group names its VMs in ``members``. When a
 choice changes, the differences between the current groups and the derived ones count as the user's edits and are

@@ -1,4 +1,4 @@
-"""All of Qt: the window, its pages, models, widgets and theme.
+"""All of Qt: the window, its pages, models, widgets and theme. Start with ``shell/workbench.py``.
 
 A page calculates nothing and knows no other page: it edits a part of the project through the session. Long work runs on
 worker threads with cancellation checkpoints, or in the GUI thread as a generator that ``StepScheduler`` advances.

@@ -1,4 +1,28 @@
-"""The laws of prices in ``docs/architecture.md``. Each yields the sequences of a walk that break it, with a message."""
+"""The laws of prices, which hold in any order of clicks. Each yields the sequences of a walk that break it.
+
+1. The same facts give the same total and cost in any order.
+   Exceptions: Of two statements on one thing, the later holds. An amount is entered for the hardware and subscriptions
+   of that moment. A budget counts the services of the moment when it is entered. A row's margin is what remains after
+   its discount. A sent revision keeps its prices. Sent or priced hardware stays while it suffices for further VMs. A
+   saved price is a selling price, which the usual margin on a later cost does not replace.
+2. Confirming, saving prices and sending change the total only by what they show.
+   Exceptions: A saved price replaces the example price of the same part in another server.
+3. A row's cost, margin and price agree, and Design shows the same total as Prices.
+   Exceptions: The row says that its cost is partly estimated or missing.
+4. The cost is what the supplier asks, also for one more drive.
+   Exceptions: Rows that are listed as not offered, with their amounts.
+5. An entered cost, price, margin or discount stays.
+   Exceptions: Price and margin replace each other. Amounts move with the parts, and an added part follows the margin
+   until the new price is confirmed. A quote replaces them. Another server model ends them, with a remark.
+6. A sale below cost has a remark, and the offer's margin raises no public price.
+   Exceptions: Once a subscription's entered cost reaches its bundled or saved price, the margin applies, with a remark.
+7. Prices change no hardware, and make a later design at most a tenth dearer.
+   Exceptions: A quote or another manufacturer brings its servers. Parts from an imported price list come first.
+8. A stored project reads back equal.
+9. An offer ends no later than its supplier's prices, and a later file replaces their last day.
+   Exceptions: The seller records a reason. A passed day blocks a binding offer instead, until the amount is entered
+   again.
+"""
 
 import re
 from decimal import Decimal
