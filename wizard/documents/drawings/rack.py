@@ -20,8 +20,7 @@ from wizard.documents.wording.formatting import MAX_NAME_LENGTH, Formatter
 from wizard.documents.wording.locations import location_title
 from wizard.model.labels.names import ENDPOINT_LABELS, ROLE_LABELS, abbreviate_names
 from wizard.model.results.design import Design
-from wizard.model.results.location import RackDevices
-from wizard.model.results.racks import MAX_RACK_UNITS, place_in_racks
+from wizard.model.results.location import MAX_RACK_UNITS, RackDevices, place_in_racks
 from wizard.model.values.text import Text
 
 MAX_DRAWN_RACKS = 4

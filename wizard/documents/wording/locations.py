@@ -10,8 +10,14 @@ from wizard.documents.wording.formatting import MAX_NAME_LENGTH, Formatter, trun
 from wizard.model.labels.names import abbreviate_names
 from wizard.model.parts.standby import standby_site_label
 from wizard.model.results.design import Design
-from wizard.model.results.location import FreePorts, Location, LocationLink, describe_free_ports, location_label
-from wizard.model.results.racks import place_in_racks
+from wizard.model.results.location import (
+    FreePorts,
+    Location,
+    LocationLink,
+    describe_free_ports,
+    location_label,
+    place_in_racks,
+)
 from wizard.model.values.text import Text
 from wizard.model.values.units import GB, MB
 
