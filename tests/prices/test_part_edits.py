@@ -165,7 +165,7 @@ def test_a_catalogue_that_cannot_be_read_is_not_used(tmp_path):
 
 def test_price_list_is_previewed_and_its_mapping_is_saved(tmp_path):
     path = tmp_path / "list.csv"
-    path.write_text("SKU;Dealer price;UVP;Farbe\nepyc-4245p;100;150;rot\nam5-1u;200;300;blau\n", encoding="utf-8")
+    path.write_text("SKU;Dealer price;UVP;Farbe\nepyc-4245p;100;150;rot\nam5-1u;1200;1800;blau\n", encoding="utf-8")
     service = CatalogueService()
     price_list = service.open_list(path, BUNDLED)
     assert price_list.headings == ("SKU", "Dealer price", "UVP", "Farbe")

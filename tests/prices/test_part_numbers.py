@@ -110,7 +110,7 @@ def test_every_line_of_a_binding_offer_can_be_ordered_by_its_number(name, tmp_pa
 
 def test_part_numbers_are_never_invented(tmp_path):
     assert not any(part.number or part.ean or part.includes for part in CATALOGUE.parts.values())
-    catalogue, report = import_rows(tmp_path, "1;;am5-1u;4,05E+12;Server;10\nepyc-4245p;;n/a;0;CPU;10\n")
+    catalogue, report = import_rows(tmp_path, "1;;am5-1u;4,05E+12;Server;1000\nepyc-4245p;;n/a;0;CPU;200\n")
     assert report.taken == 2
     assert not any(part.number or part.ean or part.sold_as for part in catalogue.parts.values())
     assert "4,05E+12" in str(report.notes[-1])
@@ -119,17 +119,17 @@ def test_part_numbers_are_never_invented(tmp_path):
 
 
 def test_part_with_a_number_but_a_generic_name_stays_generic(tmp_path):
-    catalogue, _ = import_rows(tmp_path, f"1;;EX-1;;{CATALOGUE.parts['am5-1u'].name};10\n")
+    catalogue, _ = import_rows(tmp_path, f"1;;EX-1;;{CATALOGUE.parts['am5-1u'].name};1000\n")
     assert catalogue.parts["am5-1u"].number == "EX-1"
     assert catalogue.parts["am5-1u"].article.of_class
 
 
 def test_assigned_product_is_kept_until_another_is_assigned(tmp_path):
-    rows = f"1;Exempla;EX-1;{valid_ean(1)};One;10\n2;Exempla;EX-2;;Exempla Two;20\n"
+    rows = f"1;Exempla;EX-1;{valid_ean(1)};One;1000\n2;Exempla;EX-2;;Exempla Two;2000\n"
     catalogue, _ = import_rows(tmp_path, rows, aliases={"EX-1": "am5-1u"})
     catalogue = edit_part(catalogue, "am5-1u", "warranty", "5 years", DAY, ENGLISH)
-    part = import_rows(tmp_path, f"77;;;{valid_ean(1)};ONE SRV;11\n", catalogue)[0].parts["am5-1u"]
-    assert (part.full_name, part.number, part.warranty, part.price.net) == ("Exempla One", "EX-1", "5 years", 11)
+    part = import_rows(tmp_path, f"77;;;{valid_ean(1)};ONE SRV;1100\n", catalogue)[0].parts["am5-1u"]
+    assert (part.full_name, part.number, part.warranty, part.price.net) == ("Exempla One", "EX-1", "5 years", 1100)
     part = import_rows(tmp_path, rows, catalogue, aliases={"EX-1": "am5-1u", "2": "am5-1u"})[0].parts["am5-1u"]
     assert (part.full_name, part.number, part.ean, part.warranty) == ("Exempla Two", "EX-2", "", "")
 

@@ -27,11 +27,11 @@ GERMAN_LIST = """Musterdistribution GmbH;;;;;;
 Preisliste Herbst;;;;;;
 ;;;;;;
 Artikelnummer;Bezeichnung;Listenpreis;Rabatt %;EK netto;Währung;gültig bis
-epyc-4245p;CPU;"1.234,50";20;;EUR;31.12.2026
+epyc-4245p;CPU;"1.034,50";20;;EUR;31.12.2026
 ram-udimm-48;Modul;"1.000,00";10;"850,00";EUR;31.12.2026
 nix-da;Unbekannt;"10,00";;;EUR;31.12.2026
 am5-1u;Server;;;;EUR;31.12.2026
-epyc-4245p;CPU;"1.234,50";20;;EUR;31.12.2026
+epyc-4245p;CPU;"1.034,50";20;;EUR;31.12.2026
 boot-m2-480gb;M.2;"99,90 CHF";;;;31.12.2026
 ssd-sata-ri-0.96tb;SSD;abc;;;EUR;31.12.2026
 raid-9560-8i;RAID;"620,00";;;EUR;01.01.2026
@@ -61,10 +61,10 @@ def test_every_row_is_imported_or_reported(german):
     assert (catalogue.currency, catalogue.parts["boot-m2-480gb"].price.currency) == ("EUR", "CHF")
     cpu = catalogue.parts["epyc-4245p"].price
     assert (cpu.list_net, cpu.discount_percent, cpu.purchase_net, cpu.net) == (
-        D("1234.50"),
+        D("1034.50"),
         D("20.00"),
-        D("987.60"),
-        D("1234.50"),
+        D("827.60"),
+        D("1034.50"),
     )
     assert (cpu.valid_until, cpu.confidence, cpu.source) == (date(2026, 12, 31), "A", "liste.csv")
     assert catalogue.parts["ram-udimm-48"].price.purchase_net == D("850.00")
@@ -75,7 +75,7 @@ def test_every_row_is_imported_or_reported(german):
         5,
         "epyc-4245p",
         CATALOGUE.parts["epyc-4245p"].price.net,
-        D("1234.50"),
+        D("1034.50"),
     )
     assert (report.rows, report.taken) == (9, 4)
     assert not catalogue.indicative
@@ -254,8 +254,8 @@ def test_a_word_that_is_no_currency_is_reported(tmp_path):
 
 
 def test_bulk_prices_are_converted_to_unit_prices(tmp_path):
-    parts, _ = import_csv(tmp_path, "Teil;Listenpreis;EK netto;Preiseinheit\nboot-m2-480gb;6.500,00;4.420,00;100\n")
-    assert (parts["boot-m2-480gb"].price.net, parts["boot-m2-480gb"].price.purchase_net) == (D("65.00"), D("44.20"))
+    parts, _ = import_csv(tmp_path, "Teil;Listenpreis;EK netto;Preiseinheit\nboot-m2-480gb;26.500,00;24.420,00;100\n")
+    assert (parts["boot-m2-480gb"].price.net, parts["boot-m2-480gb"].price.purchase_net) == (D("265.00"), D("244.20"))
 
 
 @pytest.mark.parametrize(
@@ -292,9 +292,9 @@ def test_negative_and_excessive_prices_are_rejected(tmp_path, written, kept):
 
 
 def test_a_list_price_of_zero_counts_as_missing(tmp_path):
-    parts, _ = import_csv(tmp_path, "part,list price,selling price\nam5-1u,0.00,5.00\nepyc-4245p,9.00,5.00\n")
+    parts, _ = import_csv(tmp_path, "part,list price,selling price\nam5-1u,0.00,500.00\nepyc-4245p,900.00,500.00\n")
     prices = [parts[id].price for id in ("am5-1u", "epyc-4245p")]
-    assert [(price.list_net, price.net) for price in prices] == [(None, D("5.00")), (D("9.00"), D("5.00"))]
+    assert [(price.list_net, price.net) for price in prices] == [(None, D("500.00")), (D("900.00"), D("500.00"))]
 
 
 def test_report_states_the_outcome_of_each_row(tmp_path):

@@ -203,7 +203,8 @@ def test_one_cable_prices_the_parts_of_the_same_name(tmp_path):
         ("700", "EOL", [("queried", False)]),
         ("0,01", "", [("queried", False)]),
         ("730000", "", [("queried", False)]),
-        ("7,30", "", [("contradiction", True)]),
+        ("73", "", [("queried", False)]),
+        ("200", "", [("contradiction", True)]),
     ],
 )
 def test_implausible_and_discontinued_rows_are_queried(tmp_path, price, status, expected):

@@ -159,10 +159,10 @@ def test_a_price_is_a_doubt_from_three_times_or_a_third_of_the_price_so_far(writ
     assert [str(problem.text)[: len(doubt)] for problem in imported.report.problems] == ([doubt] if doubt else [])
 
 
-def test_a_slipped_digit_in_a_first_list_is_imported_with_a_doubt(write):
+def test_a_slipped_digit_in_a_first_list_is_left_out(write):
     imported = accepted(write(HEADER, ["D-480", "PM893 480 GB SATA SSD 2.5in", 2400]))
-    assert costs(imported) == {"D-480": 2400}
-    assert "9.2 times the price so far" in printed(imported)
+    assert costs(imported) == {}
+    assert "2,400.00 is implausible for a part that costs 260.00" in printed(imported)
 
 
 def test_the_report_names_the_columns_that_are_not_read(write):

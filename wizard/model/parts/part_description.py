@@ -62,6 +62,8 @@ class PartDescription:
     """Transfer rate of a memory module in MT/s."""
     accessory: DescribedAccessory | None = None
     """What the product is to a server, if it is one of its accessories; ``kind`` is None then."""
+    may_be_server: bool = False
+    """Whether the description of an accessory could also be that of a server which comes with it."""
     watts: int | None = None
     """Output of a power supply."""
     server_maker: str | None = None

@@ -76,7 +76,7 @@ class PriceMapping(BaseModel):
     confirmed: Annotated[tuple[str, ...], Field(exclude=True)] = ()
     """Part numbers whose queried price the user has confirmed for this import; this is not saved."""
     part_data: SkipJsonSchema[dict[str, dict[str, Any]]] = Field(default_factory=dict, exclude=True)
-    """The technical data that the user has entered for new parts, by part number; the parts keep it."""
+    """The technical data that the user has entered for new parts and servers, by part number; the parts keep it."""
     tax_percent: SkipJsonSchema[Annotated[Decimal, Field(ge=0, lt=100)] | None] = Field(default=None, exclude=True)
     """The tax that this list's prices include. It is not saved, so that each gross list is asked about."""
     valid_until: SkipJsonSchema[datetime.date | None] = Field(default=None, exclude=True)

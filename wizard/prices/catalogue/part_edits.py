@@ -33,6 +33,7 @@ _PRICE_FIELDS: Final = (
     "example_net",
 )
 _FOLLOWED_FIELDS: Final = (*_AMOUNT_FIELDS, "discount_percent", "valid_until")
+_UNRECORDED_FIELDS: Final = ("price", "available", "note", "assumed", "estimated", "entered")
 _ENTERED: Final = Text("entered manually")
 _AMOUNT_LIMIT: Final = Decimal(10) ** 9
 
@@ -115,7 +116,15 @@ def set_part_field(
     if field == "ean" and value and not (re.fullmatch(EAN_PATTERN, value) and is_valid_ean(value)):
         raise InputFault(Text("this is not a valid EAN: check the digits"))
     edited = _with_entered_maker(with_part_fields(part, **{field: value}), part)
-    return _replace_parts(catalogue, {part_id: edited}, on, language)
+    return _replace_parts(catalogue, {part_id: _with_entered_fields(edited, part)}, on, language)
+
+
+def _with_entered_fields(part: Part, before: Part) -> Part:
+    """Return an edited part with a record of what the seller has changed, so that price lists leave it alone."""
+    changed = [name for name, value in part if value != getattr(before, name) and name not in _UNRECORDED_FIELDS]
+    if "includes" in changed and set(part.includes) > set(before.includes):
+        changed.remove("includes")  # A list only adds accessories, so it can undo a removed tick, but not a new one.
+    return with_part_fields(part, entered=tuple(dict.fromkeys((*before.entered, *changed))))
 
 
 def _with_entered_maker(part: Part, before: Part) -> Part:
@@ -245,7 +254,7 @@ def change_part(catalogue: Catalogue, part_id: str, sketch: PartSketch, on: date
     if isinstance(part, Platform) and isinstance(before, Platform):
         entered = set(before.estimated) - set(before.estimates_kept_by(part))
         part = with_part_fields(part, estimated=tuple(value for value in part.estimated if value not in entered))
-    return _replace_parts(catalogue, {part_id: part}, on, language)
+    return _replace_parts(catalogue, {part_id: _with_entered_fields(part, before)}, on, language)
 
 
 def new_price(purchase_net: Decimal | None, net: Decimal | None, on: date, language: Language) -> Price:

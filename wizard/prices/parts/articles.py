@@ -5,10 +5,10 @@ from __future__ import annotations
 from typing import Final
 
 from wizard.model.imported.price_list import PriceRow
-from wizard.model.parts.catalogue import PRODUCT_CLASS_PATTERN, Part
+from wizard.model.parts.catalogue import PRODUCT_CLASS_PATTERN, Part, Subscription
 from wizard.model.parts.counterparts import number_digest
 from wizard.persistence.catalogues import bundled_catalogue
-from wizard.prices.reading.part_descriptions import server_maker_of
+from wizard.prices.reading.part_descriptions import describe_part, server_maker_of
 from wizard.prices.reading.used_stock import with_used_mark
 
 _MAX_USED_NAME_LENGTH: Final = 250
@@ -37,9 +37,20 @@ def article_fields(part: Part, row: PriceRow) -> dict[str, object]:
     different = is_different_product(part, row)
     number = _manufacturer_number(part, row)
     fields: dict[str, object] = {name: value for name, value in (("number", number), ("ean", row.ean)) if value}
-    if fields and row.text and not repeats_name(part, row) and (different or (part.generic and not part.sold_as)):
+    is_unnamed = different or (part.generic and not part.sold_as)
+    if is_unnamed and _names_product(part, row, has_number=bool(fields)):
         fields["sold_as"] = product_name(row)
     return {"number": "", "ean": "", "sold_as": "", "includes": (), "warranty": "", **fields} if different else fields
+
+
+def _names_product(part: Part, row: PriceRow, *, has_number: bool) -> bool:
+    """Return whether a row names a real product, so that no document may name the class's example at its price."""
+    if not row.text or isinstance(part, Subscription):
+        return bool(row.text) and has_number and not repeats_name(part, row)
+    has_maker = row.maker != part.vendor and bool(server_maker_in(row.maker))
+    if repeats_name(part, row):
+        return has_maker and bool(part.example) and not PRODUCT_CLASS_PATTERN.search(row.text)
+    return has_number or has_maker or describe_part(row.text).kind is not None
 
 
 def supplier_fields(part: Part, row: PriceRow) -> dict[str, object]:

@@ -7,7 +7,7 @@ from dataclasses import replace
 from fractions import Fraction
 from typing import Any, Final, get_args
 
-from wizard.model.parts.catalogue import OPTION_LISTS, Catalogue, DriveForm, Part
+from wizard.model.parts.catalogue import OPTION_LISTS, Catalogue, DriveForm, Part, Platform
 from wizard.model.parts.part_description import PartDescription
 from wizard.model.parts.servers import Server
 from wizard.model.values.equality_cache import EqualityCache
@@ -16,8 +16,8 @@ from wizard.persistence.hardware import bundled_hardware
 from wizard.prices.parts.part_matching import named_gpu, specification_of
 from wizard.prices.parts.part_sketches import PartSketch, cpu_families, sketch_of
 from wizard.prices.parts.products import ClassMatcher
-from wizard.prices.reading.part_attributes import split_bay_groups
-from wizard.prices.reading.part_descriptions import describe_part, model_words
+from wizard.prices.parts.servers import bays_of_product, roles_from_bays, stated_bays, variants_of_model
+from wizard.prices.reading.part_descriptions import describe_part
 from wizard.prices.reading.part_vocabulary import MAX_LENGTH, attribute_value
 from wizard.prices.reading.quotes.accessories import split_clauses
 
@@ -49,6 +49,7 @@ _IDENTITY_FIELDS: Final = (
     "server_models",
     "class_id",
     "assumed",
+    "entered",
     "needs_drive_cage",
     "maker_only",
 )
@@ -70,6 +71,9 @@ _PCIE_SLOTS: Final = re.compile(
 """Captures the number in “3x pcie 5.0 x16” or “2 pcie slots”, but not in “1x pcie 5.0 x16 aiom”."""
 _SUPPLY_WATTS: Final = r"2 ?x ?(\d{3,4}) ?w"
 _SINGLE_SOCKETS: Final = ("AM5", "SP6", "LGA1700")
+_COMPARED_ATTRIBUTES: Final = ("kind", "interface", "gbps", "mode", "cable")
+_FIELDS_OF_VARIANT: Final = ("name", "short_name", "example", "bays", "roles", "sata_ports")
+"""What differs between the chassis of one model."""
 _DWPD: Final = {"read": Fraction(1), "mixed": Fraction(3)}
 
 
@@ -104,6 +108,8 @@ def sketch_part(text: str, catalogue: Catalogue, maker: str = "") -> PartSketch 
         values["mts"] = described.mts
     if group == "platforms":
         values["vendor"] = maker or match.vendor
+    if isinstance(match, Platform):
+        values["bays"] = tuple(map(dict, bays_of_product(match, text)[0]))
     if group in ("adapters", "controllers") and described.slot in ("pcie", "ocp"):
         values["slots"] = (described.slot,)
     if group == "cpus":
@@ -234,7 +240,7 @@ def most_similar(described: PartDescription, catalogue: Catalogue) -> Part | Non
 
     def similarity(candidate: tuple[Part, PartDescription]) -> tuple[int, float]:
         _, other = candidate
-        same = sum(getattr(other, name) == getattr(described, name) for name in ("kind", "interface", "gbps", "mode"))
+        same = sum(getattr(other, name) == getattr(described, name) for name in _COMPARED_ATTRIBUTES)
         return same, -abs(float(other.gigabytes or other.ports or other.cores or 0) - size)
 
     parts = catalogue.groups[group_of(described)]
@@ -280,6 +286,14 @@ def _with_platform_values(
         if model.memory_slots:
             values["dimm_slots"] = model.memory_slots
     values |= {name: value for name, value in _stated_of_server(described, text).items() if value}
+    bays, is_certain = stated_bays(text)
+    if bays:
+        values["bays"] = bays
+        values["roles"] = roles_from_bays(values)
+    if bays and not is_certain:
+        values["assumed"] = ("bays",)
+    if bays and "estimated" in values:
+        values["estimated"] = tuple(value for value in values["estimated"] if value not in ("bays", "nvme_bays"))
     known_families = set(cpu_families(catalogue))
     known_families |= {generation.family or "" for generation in bundled_hardware().generations}
     families = sorted(name for name in known_families if name and name.partition("-")[0] == described.socket)
@@ -300,31 +314,16 @@ def _stated_of_server(described: PartDescription, text: str) -> dict[str, Any]:
     values["needs_drive_cage"] = described.is_built_to_order
     if watts := _whole(_SUPPLY_WATTS, ", ".join(split_clauses(text).included)):
         values |= {"supply_watts": (watts,), "includes": ("supplies",)}
-    if described.bays:
-        values["bays"] = _stated_bays(described, text.casefold())
+    if "tower" in described.words and not values["rack_units"]:
+        values["form"] = "tower"
     return values
-
-
-def _stated_bays(described: PartDescription, text: str) -> tuple[dict[str, Any], ...]:
-    """Return the groups of bays. Among several, each has only the interfaces that follow it; "or" offers a choice."""
-    groups = split_bay_groups(text)
-    if len(groups) < 2 or any(re.search(r"\b(?:or|oder)\b", words) for _, _, words in groups[:-1]):
-        is_edsff = described.form not in ("2.5in", "3.5in")
-        groups = [(described.bays or 0, described.form or "", "nvme" if is_edsff else text)]
-    return tuple(
-        {"form": form, "count": count, "interfaces": tuple(name for name in ("nvme", "sata", "sas") if name in words)}
-        for count, form, words in groups
-    )
 
 
 def _shared_by_variants(described: PartDescription, catalogue: Catalogue) -> dict[str, Any]:
     """Return what all catalogue servers of the described model have in common; their drive bays may differ."""
     variants = [
-        sketch_of(server, "platforms")
-        .with_values(dict.fromkeys((*_IDENTITY_FIELDS, "name", "bays", "sata_ports")))
-        .values
-        for server in catalogue.platforms
-        if not server.generic and set(model_words(server.name.partition(",")[0])) <= set(described.words)
+        sketch_of(server, "platforms").with_values(dict.fromkeys((*_IDENTITY_FIELDS, *_FIELDS_OF_VARIANT))).values
+        for server in variants_of_model(described.words, catalogue)
     ]
     first = variants[0] if variants else {}
     return {name: value for name, value in first.items() if all(other.get(name) == value for other in variants)}
@@ -346,6 +345,7 @@ def with_cpu_families(sketch: PartSketch, families: tuple[str, ...], catalogue: 
         alike = [server for server in similar if server.sockets == sockets] or similar
         values["board_watts"] = max(server.board_watts for server in alike)
     unstated = {name: value for name, value in values.items() if name not in sketch.values}
-    return sketch.with_values(
-        {**unstated, "assumed": tuple(name for name in unstated if name != "cpu_families") or None}
-    )
+    assumed = [name for name in unstated if name != "cpu_families"]
+    if "bays" in sketch.values.get("assumed", ()):
+        assumed.append("bays")
+    return sketch.with_values({**unstated, "assumed": tuple(assumed) or None})

@@ -11,11 +11,9 @@ from wizard.model.imported.price_list import PriceRow
 from wizard.model.parts.catalogue import NO_PRICE, Catalogue, Connector, DriveForm, Part
 from wizard.model.parts.part_description import PartDescription
 from wizard.model.parts.price_mapping import PriceMapping
-from wizard.model.values.faults import InputFault
-from wizard.model.values.text import Text
 from wizard.prices.parts.articles import product_name, row_key, server_maker_in
 from wizard.prices.parts.described_parts import most_similar, sketch_as, sketch_without_class
-from wizard.prices.parts.part_sketches import PartSketch, parse_field
+from wizard.prices.parts.part_sketches import PartSketch, parse_answers
 from wizard.prices.parts.products import part_id_from
 from wizard.prices.reading.part_descriptions import describe_part
 
@@ -81,13 +79,7 @@ class NewParts:
         """
         sketch = self._drafts[row.number]
         answers = self._mapping.part_data.get(row_key(row), {})
-        try:
-            values = {
-                name: parse_field(sketch.model, name, value) if isinstance(value, str) else value
-                for name, value in answers.items()
-            }
-        except InputFault as fault:
-            raise InputFault(Text("{part}: {fault}", part=row_key(row), fault=fault.faults[0])) from None
+        values = parse_answers(sketch.model, answers, row_key(row))
         return sketch.with_answers(values) if values else sketch
 
     @cached_property
@@ -119,10 +111,18 @@ class NewParts:
         part_id = part_id_from(sketch.values["name"])
         if part_id in taken or part_id in self._catalogue.parts:
             part_id += f"-{zlib.crc32(row_key(row).encode()):08x}"
-        similar = None
-        if row_key(row) not in self._mapping.kinds:
+        similar: Part | None = None
+        if sketch.group == "platforms":
+            similar = self._typical_server(sketch.values["cpu_families"])
+        elif row_key(row) not in self._mapping.kinds:
             similar = most_similar(describe_part(row.text, row.maker), self._catalogue)
         return sketch.with_values({"price": similar.price if similar else NO_PRICE}).build(part_id)
+
+    def _typical_server(self, families: Iterable[str]) -> Part | None:
+        """Return the server with the median price among those for the same processors, or else among all."""
+        servers = sorted(self._catalogue.platforms, key=lambda server: server.price.net)
+        alike = [server for server in servers if set(families) & set(server.cpu_families)] or servers
+        return alike[len(alike) // 2] if alike else None
 
 
 def sketch_row(row: PriceRow, catalogue: Catalogue, group: str | None = None) -> PartSketch | None:

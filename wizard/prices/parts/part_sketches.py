@@ -33,6 +33,7 @@ _MAY_BE_EMPTY: Final = (
     "supply_watts",
     "server_models",
     "assumed",
+    "entered",
     "gpu_limits",
     "profiles_gib",
     "onboard_ports",
@@ -60,7 +61,8 @@ class PartSketch:
     def with_answers(self, answers: Values) -> PartSketch:
         """Return the sketch with values that the user has entered, which are no longer assumed."""
         assumed = tuple(name for name in self.values.get("assumed", ()) if answers.get(name) is None)
-        return self.with_values({**answers, "assumed": assumed})
+        entered = tuple(dict.fromkeys((*self.values.get("entered", ()), *answers)))
+        return self.with_values({**answers, "assumed": assumed, "entered": entered})
 
     @property
     def missing(self) -> tuple[str, ...]:
@@ -106,6 +108,23 @@ def sketch_of(part: Part, group: str) -> PartSketch:
     values = {name: _plain(getattr(part, name)) for name in PART_MODELS[group].model_fields if name != "price"}
     values["server_maker"] = part.server_maker or None
     return PartSketch(group, {name: value for name, value in values.items() if value is not None})
+
+
+def parse_answers(model: type[Part], answers: Values, row_name: str) -> dict[str, Any]:
+    """Return the data that the user has entered for a row; a text is read as its field requires.
+
+    Raises
+    ------
+    InputFault
+        If a text is no value of its field.
+    """
+    try:
+        return {
+            name: parse_field(model, name, value) if isinstance(value, str) else value
+            for name, value in answers.items()
+        }
+    except InputFault as fault:
+        raise InputFault(Text("{part}: {fault}", part=row_name, fault=fault.faults[0])) from None
 
 
 def _plain(value: Any) -> Any:

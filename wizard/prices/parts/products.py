@@ -34,6 +34,7 @@ from wizard.prices.parts.part_matching import (
     named_product,
     names_model_of,
 )
+from wizard.prices.parts.servers import bays_of_product
 from wizard.prices.reading.part_descriptions import describe_part, server_maker_of
 
 ACCESSORY_CLASSES: Final[Mapping[str, ServerAccessory]] = {
@@ -117,7 +118,7 @@ def stated_fields(part: Part, row: PriceRow, *, narrows_slots: bool) -> dict[str
     """
     if not isinstance(part, ServerAccessory) and (repeats_name(part, row) or not row.text):
         if isinstance(part, Platform):
-            return {"server_maker": stated_server_maker(part, row)}
+            return _fields_of_named_server(part, row)
         own_words = normalise_name(f"{row.maker} {row.text}").removesuffix(normalise_name(part.name))
         is_exported = row.maker == part.vendor or bool(PRODUCT_CLASS_PATTERN.search(row.text))
         maker = None if is_exported or not isinstance(part, OPTION_TYPES) else server_maker_of(own_words)
@@ -132,11 +133,25 @@ def stated_fields(part: Part, row: PriceRow, *, narrows_slots: bool) -> dict[str
         fields["needs_drive_cage"] = described.is_built_to_order
         fields["server_maker"] = stated_server_maker(part, row)
     stated = _stated_data(part, described)
+    if isinstance(part, Platform):
+        fields["bays"], is_stated = bays_of_product(part, row.text)
+        if is_stated:
+            stated["bays"] = fields["bays"]
+            fields["estimated"] = tuple(value for value in part.estimated if value not in ("bays", "nvme_bays"))
     if narrows_slots and isinstance(part, Adapter | Controller):
         fields["slots"] = ("pcie",)
     variable = (*_FROM_CLASS.get(type(part), ()), *(_FROM_GENERIC_CLASS.get(type(part), ()) if part.generic else ()))
     assumed = (name for name in variable if name not in stated and getattr(part, name) is not None)
     return fields | stated | {"assumed": tuple(assumed)}
+
+
+def _fields_of_named_server(server: Platform, row: PriceRow) -> dict[str, Any]:
+    """A model is sold with different bays, so its name alone does not state them."""
+    fields: dict[str, Any] = {"server_maker": stated_server_maker(server, row)}
+    is_exported = row.part == server.id
+    if row.text and not is_exported and describe_part(row.text, row.maker).bays is None:
+        fields["assumed"] = tuple(dict.fromkeys((*server.assumed, "bays")))
+    return fields
 
 
 def stated_server_maker(server: Platform, row: PriceRow) -> str:
@@ -160,8 +175,6 @@ def _stated_data(part: Part, described: PartDescription) -> dict[str, Any]:
             return {"slots": (described.slot,)}
         case Drive() if is_stated("form") and described.form in ("2.5in", "3.5in"):
             return {"form": described.form}
-        case Platform() if is_stated("bays"):
-            return {"bays": part.bays}
     return {}
 
 
@@ -179,6 +192,8 @@ def can_stand_for_class(part: Part, row: PriceRow) -> bool:
     """Return whether a row's product fits the same servers as its class, and has the same data."""
     if part.id in ACCESSORY_CLASSES:
         return False
+    if isinstance(part, Platform):
+        return bool(stated_fields(part, row, narrows_slots=True).get("bays", part.bays) == part.bays)
     if not isinstance(part, OPTION_TYPES):
         return True
     fields = stated_fields(part, row, narrows_slots=True)
@@ -193,7 +208,7 @@ def product_fields(part: Part, row: PriceRow, part_id: str) -> dict[str, Any]:
     name = product_name(row)[:_MAX_NAME_LENGTH] or part.full_name
     fields: dict[str, Any] = {
         **dict.fromkeys(("note", "warranty", "server_maker", "supplier_digest"), ""),
-        **dict.fromkeys(("includes", "server_models", "assumed"), ()),
+        **dict.fromkeys(("includes", "server_models", "assumed", "entered"), ()),
         "id": part_id,
         "class_id": part.id,
         "available": True,

@@ -4,12 +4,25 @@ from __future__ import annotations
 
 from dataclasses import dataclass, field
 from datetime import date
-from functools import cached_property
+from functools import cached_property, lru_cache
 
-from wizard.model.imported.price_list import PartQuestion, PriceList, PriceRow, ProblemKind, RowProblem, TakenPrice
-from wizard.model.parts.catalogue import Catalogue, Part, Price
+from wizard.model.imported.price_list import (
+    PartQuestion,
+    PriceList,
+    PriceRow,
+    ProblemKind,
+    RowProblem,
+    TakenFor,
+    TakenPrice,
+)
+from wizard.model.labels.names import PART_GROUP_LABELS
+from wizard.model.parts.catalogue import Catalogue, Part, Platform, Price
 from wizard.model.values.text import Text
+from wizard.prices.parts.part_sketches import PART_MODELS, PartSketch
 from wizard.prices.parts.products import ClassMatcher
+from wizard.prices.parts.servers import describe_server
+
+_GROUP_OF_MODEL = {model: group for group, model in PART_MODELS.items()}
 
 
 @dataclass
@@ -30,11 +43,36 @@ class ImportState:
     """The accepted rows that took the place of their class."""
     rows: list[TakenPrice] = field(default_factory=list)
     problems: list[RowProblem] = field(default_factory=list)
+    taken_for: dict[int, TakenFor] = field(default_factory=dict)
 
     @cached_property
     def matcher(self) -> ClassMatcher:
         return ClassMatcher(self.catalogue)
 
+    def take_for(self, row: PriceRow, part: Part) -> None:
+        """Record the part that a row is taken for."""
+        if isinstance(part, Platform):
+            text = describe_server(part.roles, [dict(bay) for bay in part.bays])
+            if "bays" in part.assumed:
+                text = Text("{field} (assumed)", field=text)
+            self.taken_for[row.number] = TakenFor(text, part)
+            return
+        of_class = self.matcher.classes.parts.get(part.class_id, part)
+        self.taken_for[row.number] = _taken_for_kind(_GROUP_OF_MODEL[type(part)], of_class.name)
+
+    def take_for_sketch(self, row: PriceRow, sketch: PartSketch) -> None:
+        """Record the new part that a row is taken for, while it still lacks data."""
+        if sketch.group == "platforms":
+            text = describe_server(sketch.values.get("roles", ()), sketch.values.get("bays", ()))
+            self.taken_for[row.number] = TakenFor(text)
+        else:
+            self.taken_for[row.number] = _taken_for_kind(sketch.group, sketch.values.get("name", row.text))
+
     def add_problem(self, row: PriceRow, kind: ProblemKind, text: Text, *, taken: bool = False) -> None:
         """Record a problem with a row."""
         self.problems.append(RowProblem(row.number, row.part, kind, text, taken))
+
+
+@lru_cache(maxsize=256)  # a long list has thousands of products of a few classes
+def _taken_for_kind(group: str, name: str) -> TakenFor:
+    return TakenFor(Text("{kind}: {name:part}", kind=PART_GROUP_LABELS[group], name=name))

@@ -25,6 +25,7 @@ from wizard.model.values.progress import progress_stage
 from wizard.model.values.text import Text
 from wizard.prices.currencies import in_currency_of_first_list
 from wizard.prices.parts.articles import normalise_name, row_key, with_part_fields
+from wizard.prices.price_lists.corrections import remove_misread_accessories
 from wizard.prices.price_lists.import_state import ImportState
 from wizard.prices.price_lists.included import describe_remaining_estimates
 from wizard.prices.price_lists.row_matching import import_row, known_names, match_rows, propose_matches
@@ -106,7 +107,9 @@ def import_price_list(
         raise FileFault(table.file, [_SETTLING_FLAGS[doubt.term].filled(reason=doubt.reason) for doubt in doubts])
     del table  # the cells of a long list take most of the memory
     updated, report = apply_price_list(catalogue, prices, on)
-    if accept and (best := [proposal for proposal in report.proposals if proposal.is_best]):
+    confirmed = set(map(normalise_name, prices.mapping.confirmed))
+    best = [match for match in report.proposals if match.is_best or normalise_name(row_key(match.row)) in confirmed]
+    if accept and best:
         prices = replace(prices, mapping=with_accepted(prices.mapping, best))
         updated, report = apply_price_list(catalogue, prices, on)
     return PriceImport(updated, report, report.mapping or prices.mapping)
@@ -146,6 +149,8 @@ def read_relevant_prices(
 def apply_price_list(catalogue: Catalogue, prices: PriceList, on: date) -> tuple[Catalogue, PriceReport]:
     """Return the catalogue with a list's prices applied, and a report on each row."""
     state = ImportState(in_currency_of_first_list(catalogue, prices), prices, on)
+    is_corrected = remove_misread_accessories(state)
+    prices = state.prices
     other_prices = find_other_prices(state)
     matches = match_rows(state, rows_without(prices.rows, other_prices))
     for match in with_checkpoints(matches):
@@ -162,7 +167,8 @@ def apply_price_list(catalogue: Catalogue, prices: PriceList, on: date) -> tuple
         update={"aliases": prices.mapping.aliases | state.aliases, "accepted": accepted, "currency": prices.currency}
     )
     mentioned = {match.part.id for match in matches if match.part is not None} | state.new_prices.keys()
-    missing = missing_parts(catalogue, mapping, mentioned)
+    removed = catalogue.parts.keys() - state.catalogue.parts.keys()
+    missing = missing_parts(catalogue, mapping, mentioned | removed)
     not_new = parts_marked_as_used(missing, prices.rows, mapping)
     report = PriceReport(
         prices.file,
@@ -183,8 +189,9 @@ def apply_price_list(catalogue: Catalogue, prices: PriceList, on: date) -> tuple
         describe_missing([part for part in missing if part not in not_new]),
         terms=list_terms(prices, state.catalogue.currency, on),
         column_notes=prices.column_notes,
+        taken_for=state.taken_for,
     )
-    if not state.new_prices and not not_new:
+    if not (state.new_prices or not_new or is_corrected):
         return catalogue, report
     gone = missing if mapping.is_complete else not_new
     updated = with_listed_parts(_updated_catalogue(state), mapping, list(state.new_prices), gone)

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 import shlex
 from collections.abc import Iterable, Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from decimal import Decimal
 from typing import Literal
 
-from wizard.model.imported.price_list import PriceReport, PriceRow, ProblemKind, RowProblem, TakenPrice
+from wizard.model.imported.price_list import PriceReport, PriceRow, ProblemKind, RowProblem, TakenFor, TakenPrice
 from wizard.model.labels.names import join_texts
 from wizard.model.values.text import Language, Text
 from wizard.prices.parts.articles import row_key
@@ -44,14 +44,15 @@ def price_report_lines(report: PriceReport, language: Language) -> Iterator[str]
     is_counted = len(unmatched) + report.unlisted > _MAX_PRINTED_UNMATCHED
     for problem in report.problems:
         if not (is_counted and problem.kind == "unknown-part"):
-            yield _problem_line(problem).render(language)
+            yield _problem_line(problem, report).render(language)
     if len(report.prices) <= _MAX_PRINTED_PRODUCTS:
         for price in report.prices:
-            if price.is_new or price.assumed:
+            taken_for = report.taken_for[price.row]
+            if price.is_new or price.assumed or taken_for.server or price.part != price.id:
                 text = Text(
                     "row {row}, {part}: imported as {id}", row=str(price.row), part=price.part[:60], id=price.id
                 )
-                yield with_assumed(text, price.assumed).render(language)
+                yield with_assumed(_with_taken_for(text, taken_for), price.assumed).render(language)
     if is_counted:
         descriptions = (describe_part(row.text) for row in report.unmatched)
         parts = sum(1 for described in descriptions if described.kind and not described.unsuitable)
@@ -96,8 +97,16 @@ def with_row_remark(text: Text, row: PriceRow) -> Text:
     return text if limit is None else join_texts((limit, text), "; ")
 
 
-def _problem_line(problem: RowProblem) -> Text:
+def _with_taken_for(text: Text, taken_for: TakenFor) -> Text:
+    return join_texts((text, Text("taken for “{part}”", part=taken_for.text)), "; ")
+
+
+def _problem_line(problem: RowProblem, report: PriceReport) -> Text:
     message = Text("row {row}, {part}: {text}", row=str(problem.row), part=problem.part[:60], text=problem.text)
+    if problem.kind == "corrected":
+        return message
+    if not problem.taken and problem.row in report.taken_for:
+        message = _with_taken_for(message, report.taken_for[problem.row])
     return (Text("{words} (imported)") if problem.taken else Text("{words} (not imported)")).filled(words=message)
 
 
@@ -119,7 +128,10 @@ class PriceReportRow:
 
 def price_report_rows(report: PriceReport) -> tuple[PriceReportRow, ...]:
     """Return the outcome of every row in list order; an imported row with a remark appears only once."""
-    remarks = {problem.row: problem for problem in report.problems if problem.taken}
+    remarks: dict[int, RowProblem] = {}
+    for problem in report.problems:
+        if problem.taken:
+            remarks[problem.row] = _after_remark(remarks.get(problem.row), problem)
     rows = [
         PriceReportRow(
             price.row,
@@ -133,11 +145,16 @@ def price_report_rows(report: PriceReport) -> tuple[PriceReportRow, ...]:
         for price in report.prices
     ]
     rows += [
-        PriceReportRow(problem.row, problem.part, problem.kind, problem.text)
+        PriceReportRow(problem.row, problem.part, problem.kind, _after_remark(remarks.get(problem.row), problem).text)
         for problem in report.problems
         if not problem.taken
     ]
     return tuple(sorted(rows, key=lambda row: row.row))
+
+
+def _after_remark(earlier: RowProblem | None, problem: RowProblem) -> RowProblem:
+    """Return a problem that also has the text of an earlier one in its row."""
+    return problem if earlier is None else replace(earlier, text=join_texts((earlier.text, problem.text), "; "))
 
 
 def _describe_price_change(price: TakenPrice) -> Text:

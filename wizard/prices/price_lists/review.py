@@ -8,7 +8,7 @@ from decimal import Decimal
 from enum import IntEnum
 
 from wizard.checkpoint import with_checkpoints
-from wizard.model.imported.price_list import PriceList, PriceReport, PriceRow, ProposedMatch
+from wizard.model.imported.price_list import PriceList, PriceReport, PriceRow, ProposedMatch, TakenFor
 from wizard.model.parts.catalogue import Catalogue, Part, Platform
 from wizard.model.parts.part_description import DescribedKind
 from wizard.model.parts.price_mapping import PriceMapping
@@ -58,6 +58,7 @@ class ReviewedRow:
     """The price of the row's part before the import, in the row's currency."""
     is_converted: bool = False
     """Whether the catalogue has that price in another currency."""
+    taken_for: TakenFor | None = None
 
     @property
     def group(self) -> RowGroup:
@@ -87,7 +88,7 @@ def review_rows(prices: PriceList, report: PriceReport, catalogue: Catalogue) ->
             row = _review_outcome(rows[number], outcomes[number])
         if row.part_id in parts:
             row = _with_price_so_far(row, parts[row.part_id], catalogue)
-        reviewed.append(row)
+        reviewed.append(replace(row, taken_for=report.taken_for.get(number)))
     return tuple(reviewed)
 
 
@@ -106,12 +107,14 @@ def _review_proposal(proposal: ProposedMatch, outcome: PriceReportRow, catalogue
     part = catalogue.parts[proposal.id]
     price = listed_price(row)
     query = query_price(part, row, price, catalogue) if price else None
-    doubt = doubt_about_price(part, row, catalogue)
+    if query is None and (selling := row.selling_net or row.list_net) and not proposal.is_best:
+        query = query_price(part, row, selling, catalogue)
+    doubt = query or doubt_about_price(part, row, catalogue)
     if doubt is None and not proposal.is_best:
         doubt = Text("no usable price")
     reason = with_row_remark(doubt or _describe_fit(part, row), row)
     doubt = describe_row_remark(row) if doubt is None else reason
-    return ReviewedRow(row, "proposed", reason, proposal.id, proposal.is_best, query is not None, doubt=doubt)
+    return ReviewedRow(row, "proposed", reason, proposal.id, proposal.is_best, not proposal.is_best, doubt=doubt)
 
 
 def _describe_fit(part: Part, row: PriceRow) -> Text:
@@ -125,8 +128,12 @@ def _describe_fit(part: Part, row: PriceRow) -> Text:
 def _review_outcome(row: PriceRow, outcome: PriceReportRow) -> ReviewedRow:
     if outcome.kind in ("unknown-part", "incomplete"):
         described = describe_part(row.text)
-        kind = None if described.unsuitable else described.kind
+        # A server's description may call it a workstation or name its mainboard, so the user has to decide.
+        may_be_server = described.kind == "server" and described.unsuitable == "device"
+        kind = None if described.unsuitable and not may_be_server else described.kind
         reason = outcome.text if outcome.kind == "incomplete" else Text("no part of the catalogue matches")
+        if described.is_configured:
+            reason = outcome.text
         is_server_part = kind is not None or outcome.kind == "incomplete"
         return ReviewedRow(row, outcome.kind, reason, described_kind=kind, doubt=reason if is_server_part else None)
     doubt = None if outcome.kind == "taken" else outcome.text
@@ -147,7 +154,9 @@ def with_row_assigned(mapping: PriceMapping, row: PriceRow, part: Part) -> Price
     if class_contradictions(part, row):
         overruled.append(key)
     kinds = {other: group for other, group in mapping.kinds.items() if other != key}
-    return with_assigned(mapping, {key: part.id}).model_copy(update={"overruled": tuple(overruled), "kinds": kinds})
+    part_data = {other: values for other, values in mapping.part_data.items() if other != key}
+    changes = {"overruled": tuple(overruled), "kinds": kinds, "part_data": part_data}
+    return with_assigned(mapping, {key: part.id}).model_copy(update=changes)
 
 
 def with_row_as_new_part(mapping: PriceMapping, row: PriceRow, group: str) -> PriceMapping:
@@ -160,6 +169,8 @@ def with_row_as_new_part(mapping: PriceMapping, row: PriceRow, group: str) -> Pr
 
 def group_for_row(row: ReviewedRow, catalogue: Catalogue) -> str | None:
     """Return the name of the catalogue list in which a row's part is most likely found."""
+    if row.taken_for is not None and row.taken_for.server is not None:
+        return "platforms"
     if row.part_id in ACCESSORY_CLASSES or describe_part(row.row.text).accessory:
         return "accessories"
     for name, parts in catalogue.groups.items():

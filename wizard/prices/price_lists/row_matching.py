@@ -15,6 +15,7 @@ from wizard.model.imported.price_list import PartQuestion, PriceRow, ProposedMat
 from wizard.model.labels.names import join_texts
 from wizard.model.parts.catalogue import Catalogue, Drive, Part, Platform, Price, Subscription
 from wizard.model.parts.price_mapping import PriceMapping
+from wizard.model.values.faults import InputFault
 from wizard.model.values.money import ZERO, to_cents
 from wizard.model.values.text import Text
 from wizard.prices.currencies import comparison_factor, is_known_currency
@@ -22,13 +23,14 @@ from wizard.prices.parts.articles import (
     article_fields,
     is_different_product,
     normalise_name,
+    product_name,
     row_key,
     supplier_fields,
     with_part_fields,
 )
 from wizard.prices.parts.field_labels import field_label
 from wizard.prices.parts.new_parts import NEW_PART, NewParts
-from wizard.prices.parts.part_sketches import PartSketch
+from wizard.prices.parts.part_sketches import PartSketch, parse_answers, sketch_of
 from wizard.prices.parts.products import (
     can_stand_for_class,
     class_contradictions,
@@ -37,11 +39,12 @@ from wizard.prices.parts.products import (
     stated_fields,
     stated_server_maker,
 )
+from wizard.prices.price_lists.corrections import correct_server
 from wizard.prices.price_lists.import_state import ImportState
 from wizard.prices.price_lists.included import read_included
 from wizard.prices.price_lists.report import describe_row_remark, with_assumed, with_row_remark
 from wizard.prices.price_lists.row_prices import discounted_price, price_amounts, row_price, selling_price
-from wizard.prices.price_lists.selection import compare_with_price_so_far, doubt_about_price, query_price, unusual_price
+from wizard.prices.price_lists.selection import compare_with_price_so_far, doubt_about_price, query_price
 from wizard.prices.reading.part_descriptions import describe_part
 
 MatchedBy = Literal["number", "alias", "class"]
@@ -132,7 +135,9 @@ def propose_matches(
 
 def _describe_unmatched(row: PriceRow, *, is_part: bool) -> Text:
     message = Text("the catalogue has no part “{part}”", part=row_key(row))
-    if is_part:
+    if describe_part(row.text, row.maker).is_configured:
+        message = Text("a server with a processor or memory; load it as a supplier’s quote")
+    elif is_part:
         message = Text("no server of the catalogue or the list takes “{part}”", part=row_key(row))
     return Text("{words} ({text})", words=message, text=row.text) if row.part and row.text else message
 
@@ -141,7 +146,9 @@ def _is_complete(state: ImportState, row: PriceRow, described: PartSketch, new_p
     """Record the questions about a new part, and return whether the user's answers complete it."""
     if not (asked := described.missing) and row_key(row) not in state.prices.mapping.part_data:
         return True
-    errors = new_parts.completed(row).errors()
+    completed = new_parts.completed(row)
+    errors = completed.errors()
+    state.take_for_sketch(row, completed)
     state.questions.append(PartQuestion(row, tuple(dict.fromkeys((*asked, *errors)))))
     if errors:
         names = join_texts(field_label(name, described.model) for name in errors)
@@ -155,6 +162,7 @@ def _add_new_part(
     """Import an accepted row as a part without a class, or else yield its proposal."""
     part = new_parts.part(row, state.products)
     if not is_accepted:
+        state.take_for(row, part)
         price = _usable_price(state, row, part)
         doubt = _doubt_about(state, row, part, price)
         remark = doubt or compare_with_price_so_far(part, row, state.catalogue)
@@ -181,7 +189,7 @@ def _doubt_about(state: ImportState, row: PriceRow, part: Part, price: Decimal |
         return (asked and query_price(part, row, asked, state.catalogue)) or Text("no usable price")
     if isinstance(part, Drive) and part.kind == "hdd" and describe_part(row.text, row.maker).duty is None:
         return Text("a new part; check that it is made for servers")
-    return unusual_price(part, row, price, state.catalogue)
+    return None
 
 
 def _usable_price(state: ImportState, row: PriceRow, part: Part) -> Decimal | None:
@@ -193,26 +201,41 @@ def _usable_price(state: ImportState, row: PriceRow, part: Part) -> Decimal | No
 
 
 def _proposals_for(state: ImportState, part_id: str, rows: Sequence[PriceRow]) -> Iterator[ProposedMatch]:
-    """Yield the proposals for a class. A row with an unusual price is among the best only if the class has no other."""
+    """Yield the proposals for a class. A row without a usable price, or with a query, starts unticked."""
     part = state.matcher.classes.parts[part_id]
-    is_unusual = {}
     for row in rows:
-        price = _usable_price(state, row, part)
-        if price:
-            is_unusual[row.number] = unusual_price(part, row, price, state.catalogue) is not None
-    priced = (state.products.get(id) or state.catalogue.parts[id] for id in state.new_prices)
-    are_all_unusual = all(is_unusual.values()) and not any(part_id in (other.id, other.class_id) for other in priced)
-    for row in rows:
+        if isinstance(part, Platform):
+            product = with_part_fields(part, **stated_fields(part, row, narrows_slots=True))
+            state.take_for(row, _with_answers(state, row, product))
+        else:
+            state.take_for(row, part)
         reason = Text("proposed for {id}: {text}", id=part_id, text=row.text)
         if (doubt := doubt_about_price(part, row, state.catalogue)) is not None:
             reason = join_texts((doubt, reason), "; ")
         state.add_problem(row, "proposed", with_row_remark(reason, row))
-        yield ProposedMatch(row, part_id, is_unusual.get(row.number) == are_all_unusual)
+        yield ProposedMatch(row, part_id, _usable_price(state, row, part) is not None)
+
+
+def _with_answers(state: ImportState, row: PriceRow, server: Part) -> Part:
+    """Return a server with the data that the user has entered for its row, such as its roles and bays."""
+    answers = state.prices.mapping.part_data.get(row_key(row))
+    if not answers:
+        return server
+    sketch = sketch_of(server, "platforms").with_answers(parse_answers(Platform, answers, row_key(row)))
+    for name, error in sketch.errors().items():
+        if name in answers:
+            raise InputFault(Text("{part}: {fault}", part=f"{row_key(row)}.{name}", fault=error))
+    changes = {name: sketch.values[name] for name in (*answers, "assumed", "entered") if name in sketch.values}
+    return with_part_fields(server, sold_as=server.sold_as or product_name(row), **changes)
 
 
 def import_row(state: ImportState, row: PriceRow, part: Part, by: MatchedBy) -> None:
     """Import a row's price for its part, or record why not."""
     is_checked = by != "number" and row_key(row) not in state.prices.mapping.overruled
+    if by == "alias" and isinstance(part, Platform):
+        # The seller may have changed the bays of this very product, which then no longer fit its description.
+        is_same_product = bool(part.number) and part.number == row.maker_number
+        is_checked = is_checked and not is_same_product and "bays" not in part.entered
     if row.problem is not None:
         state.add_problem(row, "unreadable", row.problem)
     elif is_checked and (differences := class_contradictions(part, row)):
@@ -224,6 +247,7 @@ def import_row(state: ImportState, row: PriceRow, part: Part, by: MatchedBy) -> 
         query = query_price(part, row, price.net, state.catalogue)
         confirmed = map(normalise_name, state.prices.mapping.confirmed)
         if query is not None and normalise_name(row_key(row)) not in confirmed:
+            state.take_for(row, part)
             state.add_problem(row, "queried", Text("{query}; confirm the row to import it", query=query))
             return
         if row.used_mark and row.used_mark not in part.full_name:  # An alias must not give its price to a new part.
@@ -248,7 +272,8 @@ def _part_of(state: ImportState, row: PriceRow, of_class: Part) -> Part:
         if not is_different_product(other, row):
             return other
         part_id += f"-{digest}"
-    is_open = not (of_class.number or of_class.ean or of_class.id in state.new_prices or row.used_mark)
+    is_other_product = of_class.number or of_class.ean or of_class.sold_as not in ("", product_name(row))
+    is_open = not (is_other_product or of_class.id in state.new_prices or row.used_mark)
     if isinstance(of_class, Subscription) or (is_open and can_stand_for_class(of_class, row)):
         state.aliases[key] = of_class.id
         return of_class
@@ -272,14 +297,7 @@ def _take_price(state: ImportState, row: PriceRow, part: Part, price: Price) -> 
         return False
     is_new = part.id in state.products
     is_different = is_different_product(part, row)
-    fields = {} if is_new else article_fields(part, row)
-    if is_different or not (
-        is_new or part.class_id or part.server_maker or part.assumed
-    ):  # else the user may have corrected it
-        fields |= stated_fields(part, row, narrows_slots=False)
-    elif isinstance(part, Platform):
-        # A later list may add or change the manufacturer; one that states none leaves it.
-        fields["server_maker"] = stated_server_maker(part, row) or part.server_maker
+    fields = {} if is_new else _changed_fields(state, row, part)
     if is_new:
         state.products[part.id] = with_part_fields(part, **supplier_fields(part, row))
     else:
@@ -294,19 +312,50 @@ def _take_price(state: ImportState, row: PriceRow, part: Part, price: Price) -> 
         message = Text("replaces product {number}: re-enter what is included with it", number=part.number or part.ean)
         state.add_problem(row, "contradiction", message, taken=True)
     if isinstance(part, Platform):
-        _take_included(state, row, part)
+        _take_server(state, row, part)
+    else:
+        state.take_for(row, part)
     return True
 
 
-def _take_included(state: ImportState, row: PriceRow, server: Platform) -> None:
-    """Give a server the accessories and the warranty that its row names, so that they are not charged again."""
-    fields = state.articles[server.id]
-    included = read_included(cast("Platform", with_part_fields(server, **fields)), row.text)
+def _changed_fields(state: ImportState, row: PriceRow, part: Part) -> dict[str, object]:
+    """Return what a row changes in a part of the catalogue. What the seller has entered for this product stays."""
+    fields = article_fields(part, row)
+    is_different = is_different_product(part, row)
+    # An earlier list has described such a part, and the user may have corrected it since.
+    is_described = part.class_id or part.server_maker or part.assumed
+    if is_different or not is_described:
+        fields |= stated_fields(part, row, narrows_slots=False)
+    elif isinstance(part, Platform):
+        # A later list may add or change the manufacturer; one that states none leaves it.
+        fields["server_maker"] = stated_server_maker(part, row) or part.server_maker
+    if is_different:
+        return fields | {"entered": ()}
+    if isinstance(part, Platform):
+        fields.pop("bays", None)
+        correction = correct_server(state, row, part)
+        if "assumed" in fields:
+            correction.pop("assumed", None)
+        fields |= correction
+    if "assumed" in fields:
+        assumed = cast("tuple[str, ...]", fields["assumed"])
+        fields["assumed"] = tuple(name for name in assumed if name not in part.entered)
+    return {name: value for name, value in fields.items() if name not in part.entered}
+
+
+def _take_server(state: ImportState, row: PriceRow, part: Platform) -> None:
+    """Give a server the user's data, and what its row includes, so that it is not charged again."""
+    fields = state.articles[part.id]
+    listed = cast("Platform", with_part_fields(state.products.get(part.id, part), **fields))
+    included = read_included(listed, row.text)
     stated = {"includes": included.accessories, "warranty": included.warranty}
-    if server.id in state.products:
-        state.products[server.id] = with_part_fields(server, **stated)
+    stated = {name: value for name, value in stated.items() if name not in listed.entered}
+    server = _with_answers(state, row, with_part_fields(listed, **stated))
+    state.take_for(row, server)
+    if part.id in state.products:
+        state.products[part.id] = server
     else:
-        fields.update(stated)
+        fields.update((name, value) for name, value in server if value != getattr(listed, name))
     if included.remarks:
         state.add_problem(row, "contradiction", join_texts(included.remarks, "; "), taken=True)
 

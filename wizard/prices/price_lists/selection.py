@@ -8,7 +8,7 @@ from decimal import Decimal
 from fractions import Fraction
 
 from wizard.model.imported.price_list import PriceRow
-from wizard.model.parts.catalogue import Adapter, Catalogue, Drive, MemoryModule, Part
+from wizard.model.parts.catalogue import Adapter, Catalogue, Drive, MemoryModule, Part, ServerAccessory
 from wizard.model.values.money import to_cents
 from wizard.model.values.text import Text
 from wizard.prices.currencies import comparison_factor
@@ -26,12 +26,12 @@ MAX_PROPOSALS = 10_000
 MIN_PROPOSALS_PER_CLASS = 20
 """Rows of one class or kind and one server maker that are proposed even beyond these limits."""
 _DOUBTFUL_FACTOR = 3
-"""From this many times above or below the price so far, a price is imported with a doubt. A digit may have slipped."""
-_UNUSUAL_FACTOR = 10
-"""Beyond this factor, a proposal is accepted only if the list has no other product of its class."""
-_IMPLAUSIBLE_FACTOR = 900
-"""At about a thousand times, a separator was misread; such a price is imported only once it is confirmed."""
-_PLACEHOLDER_PRICE = 1
+"""From this many times above or below the price so far, a price is imported with a doubt."""
+_IMPLAUSIBLE_FACTOR = 5
+"""Beyond this factor, a price is imported only once it is confirmed.
+
+A slipped digit is a factor of 10 from the true price, which may itself be half or twice the price so far.
+"""
 
 
 class RowSelection:
@@ -82,19 +82,32 @@ def query_price(part: Part, row: PriceRow, net: Decimal, catalogue: Catalogue) -
         return Text("the row is a kit of {n}, the part a single piece", n=pieces)
     if is_discontinued(f"{row.status} {row.text}"):
         return Text("the product is marked as end of life, at a price of {price:money}", price=net)
-    factor = _UNUSUAL_FACTOR if net <= _PLACEHOLDER_PRICE else _IMPLAUSIBLE_FACTOR
-    return unusual_price(part, row, net, catalogue, factor)
+    if isinstance(part, ServerAccessory) and _may_be_server(row):
+        return Text("this may be a whole server; check what the row is taken for")
+    if (remark := _describe_implausible(part, row, net, catalogue)) is not None:
+        return remark
+    # The digit may have slipped in the cost alone.
+    cost = row.purchase_net
+    if cost and cost != net and not _is_plausible(cost, price_so_far(part, row, catalogue)):
+        return _describe_implausible(part, row, cost, catalogue) or compare_with_price_so_far(part, row, catalogue)
+    return None
 
 
-def unusual_price(
-    part: Part, row: PriceRow, net: Decimal, catalogue: Catalogue, factor: int = _UNUSUAL_FACTOR
-) -> Text | None:
+def _may_be_server(row: PriceRow) -> bool:
+    return describe_part(row.text, row.maker).may_be_server
+
+
+def _is_plausible(amount: Decimal, usual: Decimal) -> bool:
+    return not usual or usual / _IMPLAUSIBLE_FACTOR <= amount <= usual * _IMPLAUSIBLE_FACTOR
+
+
+def _describe_implausible(part: Part, row: PriceRow, net: Decimal, catalogue: Catalogue) -> Text | None:
     """Return a remark if a row's price is far from the part's price so far, which may be in another currency."""
     before = part.price.net
     theirs = row.currency or catalogue.currency
     ours = catalogue.currency_of(part.price)
     usual = before if theirs == ours else to_cents(Fraction(before) * comparison_factor(catalogue, ours, theirs))
-    if not usual or usual / factor <= net <= usual * factor:
+    if _is_plausible(net, usual):
         return None
     text = Text("{price:money} is implausible for a part that costs {before:money}")
     if theirs != ours:

@@ -221,7 +221,9 @@ def _with_room_for(chassis: PartSketch, contents: Sequence[tuple[PartSketch, int
         values["bays"] = exact or ({"form": "2.5in", "count": 1, "interfaces": ("sata",)},)
     if not installed("controllers"):
         values["sata_ports"] = sum(count for (_, name), count in drives.items() if name == "sata")
-    assumed = dict.fromkeys((*known.get("assumed", ()), "pcie_slots", *values))
+    # A quote's drives confirm the interfaces of its bays, which count as assumed only if their number is unknown.
+    open_fields = [name for name in known.get("assumed", ()) if name != "bays"]
+    assumed = dict.fromkeys((*open_fields, "pcie_slots", *values))
     return chassis.with_values({**values, "assumed": tuple(assumed)})
 
 

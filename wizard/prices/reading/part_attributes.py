@@ -10,6 +10,7 @@ from typing import Any
 
 from wizard.model.parts.part_description import DescribedKind
 from wizard.prices.reading.part_vocabulary import attribute_value, part_vocabulary
+from wizard.prices.reading.server_bays import read_bay_groups
 
 Fields = dict[str, Any]
 """Values of a ``PartDescription``."""
@@ -72,10 +73,6 @@ _SOCKETS = re.compile(
     r"\b(\d) ?x ?(?:sp\d|am\d|lga)|\b(single|dual)[- ](?:so(?:cket|ckel)|sp\d|am\d|lga|cpu|processor)"
 )
 """The processor sockets in “2x sp5”, “1x lga4677” or “dual socket”."""
-_BAYS = re.compile(r"\b(\d{1,2}) ?(?:x ?([23])[.,]5|x? ?([sl])ff)")
-"""A group of drive bays, such as “12x 3.5in”, “8sff” or “4x lff”."""
-_EDSFF_BAYS = re.compile(r"\b(\d{1,2}) ?x? ?(?:nvme |edsff |hot-?swap )*(e[13])\.?s\b")
-"""A group of EDSFF bays, such as “16x nvme e3.s” or “8 e1.s”."""
 _CAGE_BAYS = re.compile(r"\b(\d{1,2})[- ]?(?:bays?|ports?|slots?)\b")
 """The bays of a drive cage, as in “8-bay” or “4 slots”."""
 _BUILT_TO_ORDER = re.compile(r"\bcto\b|cto\dww|configure[- ]to[- ]order")
@@ -335,33 +332,11 @@ def _read_server(text: str) -> Fields:
     } | _read_bays(text)
 
 
-def split_bay_groups(text: str) -> list[tuple[int, str, str]]:
-    """Return the number and form factor of each group of bays in lower-case text, and the words up to the next.
-
-    Examples
-    --------
-    >>> split_bay_groups("2u, 12x 3.5in sata, 2 sff nvme")
-    [(12, '3.5in', 'in sata, '), (2, '2.5in', ' nvme')]
-    """
-    groups = list(_BAYS.finditer(text))
-    ends = [*(group.start() for group in groups[1:]), len(text)]
-    return [
-        (int(group[1]), _bay_form(group[2], group[3]), text[group.end() : end])
-        for group, end in zip(groups, ends, strict=False)
-    ]
-
-
-def _bay_form(inches: str | None, size: str | None) -> str:
-    return "3.5in" if inches == "3" or size == "l" else "2.5in"
-
-
 def _read_bays(text: str) -> Fields:
     """Return the largest group of drive bays, or only their form factor."""
-    if not _BAYS.search(text) and (edsff := _EDSFF_BAYS.search(text)):
-        return {"bays": int(edsff[1]), "form": f"{edsff[2]}.s"}
-    bays = max(_BAYS.findall(text), key=lambda group: int(group[0]), default=None)
-    if bays is not None:
-        return {"bays": int(bays[0]), "form": _bay_form(*bays[1:])}
+    if groups := read_bay_groups(text):
+        largest = max(groups, key=lambda group: group.number)
+        return {"bays": largest.number, "form": largest.form}
     return {"form": attribute_value("form", re.sub(r"\bm\.?2\b", "", text))}
 
 

@@ -16,6 +16,7 @@ from wizard.prices.reading.part_attributes import (
     read_attributes,
 )
 from wizard.prices.reading.part_vocabulary import MAX_LENGTH, first_match, normalise_description, part_vocabulary
+from wizard.prices.reading.server_bays import BAY_GROUP, CLAUSE_END
 
 _SEPARATOR = re.compile(r"[,;/()]")
 _PUNCTUATION = re.compile(r"[^a-z0-9\s]")
@@ -32,6 +33,12 @@ _SERVER_FAMILY = re.compile("poweredge|proliant|thinksystem|primergy")
 _SOLID_STATE = re.compile(r"\b(?:ssd|nvme|solid[- ]state)\b")
 _KIT_FOR_A_CARD = re.compile(r"(?<!customer)(?<!cus)(?<!kunden)(?<!option)(?<!adapter)(?<!fio)[- ]kit\b")
 """Parts for a card, such as “cable kit”, but not the card itself, as in “adapter kit” or “customer kit”."""
+_HEIGHT = re.compile(r"\b\d ?(?:u|he)\b|tower")
+_OTHER_THAN_BAYS = re.compile(r"ssd|solid|drive|m\.2|pcie|\d[gt]\b")
+"""A drive or a card, as in “dl380 gen11 nvme ssd” or “r760 960g sata”."""
+_KIT_FOR_BAYS = re.compile(r"\b(?:kit|cables?|enablement|upgrade|option)\b")
+_SIGNS_OF_SERVER = 3
+"""Accessories are named after a server with its height, or with its bays, but hardly with more than that."""
 _COMPONENTS = ("memory", "ssd", "hdd", "nic")
 _HPE_MODELS = ("dl320", "dl325", "dl340", "dl345", "dl360", "dl365", "dl380", "dl385", "dl560", "dl580")
 _SERVER_MODEL = re.compile(
@@ -54,7 +61,7 @@ def may_be_server_part(text: str) -> bool:
     vocabulary = part_vocabulary()
     text = text[:MAX_LENGTH].casefold()
     # Most rows of a distributor's list are other devices, and their words are the quickest to find.
-    wanted = vocabulary.named_products if vocabulary.unsuitable["device"].search(text) else vocabulary.any_part
+    wanted = vocabulary.beside_devices if vocabulary.unsuitable["device"].search(text) else vocabulary.any_part
     return wanted.search(text) is not None
 
 
@@ -108,11 +115,17 @@ def describe_part(description: str, maker: str = "", model_kind: DescribedKind |
 def _describe(description: str, maker: str, model_kind: DescribedKind | None) -> PartDescription:
     vocabulary = part_vocabulary()
     text = normalise_description(description)
+    signs = _count_server_signs(text)
+    if signs >= _SIGNS_OF_SERVER:
+        return _describe_server(text, maker)
     product = _without_extras(text)
     head = _TARGET.split(product, maxsplit=1)[0]  # “RAM for PowerEdge R760” is no server
     kind = _kind(head)
     unsuitable = _unsuitability(kind, head, product, text)
     if unsuitable in (None, "accessory", "service") and (fields := _accessory(head, text, maker)):
+        # The name of a drive cage or a heat sink usually has the server's model and height.
+        is_named_like_server = fields["accessory"] in ("drive-cage", "heat-sinks")
+        fields["may_be_server"] = signs == _SIGNS_OF_SERVER - 1 and not is_named_like_server
         return PartDescription(words=model_words(head), **fields, **_read_servers(text, maker, None))
     if kind is None and unsuitable is None:
         kind = model_kind
@@ -124,6 +137,57 @@ def _describe(description: str, maker: str, model_kind: DescribedKind | None) ->
     aliases = [name for name, words in vocabulary.models.items() if words.search(head)] if kind == "nic" else []
     fields = {"kind": kind, "unsuitable": unsuitable, "words": (*model_words(head), *aliases)}
     return PartDescription(**fields | read_attributes(kind, text) | _read_servers(text, maker, kind))
+
+
+def _count_server_signs(text: str) -> int:
+    """Return how much speaks for a whole server; 0 unless the description names one before any other product."""
+    vocabulary = part_vocabulary()
+    name = vocabulary.server_names.search(text)
+    if name is None:
+        return 0
+    extra = vocabulary.any_extra.search(text)
+    lead = text[: extra.start()] if extra else text
+    before_name = text[: name.start()]
+    if len(lead) < name.end() or _TARGET.search(f" {before_name}") or _kind(before_name) is not None:
+        return 0
+    if vocabulary.other_equipment.search(lead) and not vocabulary.kinds["server"].search(lead):
+        return 0
+    first_clause = CLAUSE_END.split(text[name.start() :], maxsplit=1)[0]
+    if _TARGET.search(first_clause) and not vocabulary.server_nouns.search(first_clause):
+        return 0
+    accessories = [words for words in vocabulary.accessories.values() if words.search(text)] if extra else []
+    signs = [
+        _HEIGHT.search(lead),
+        vocabulary.server_nouns.search(lead),
+        vocabulary.whole_server.search(lead),
+        extra and CLAUSE_END.search(text, name.end(), extra.start()),
+        len(accessories) > 1,
+    ]
+    count = sum(map(bool, signs))
+    if _has_own_bays(text):
+        count += 2  # Few other products have drive bays.
+    return count
+
+
+def _has_own_bays(text: str) -> bool:
+    """Return whether a description has bays, other than those of an “8SFF drive cage” or an “8x 2.5in cable kit”."""
+    vocabulary = part_vocabulary()
+    bays = BAY_GROUP.search(text)
+    if bays is None:
+        return False
+    clause = CLAUSE_END.split(text[bays.end() :], maxsplit=1)[0]
+    return not (_KIT_FOR_BAYS.search(clause) or vocabulary.accessories["drive-cage"].search(clause))
+
+
+def _describe_server(text: str, maker: str) -> PartDescription:
+    """Describe a server. The accessories, services and devices that its description names come with it."""
+    is_used = part_vocabulary().unsuitable["used"].search(text)
+    fields: Fields = {
+        "kind": "server",
+        "unsuitable": "used" if is_used else None,
+        "words": model_words(_without_extras(text)),
+    }
+    return PartDescription(**fields | read_attributes("server", text) | _read_servers(text, maker, "server"))
 
 
 def _without_extras(text: str) -> str:
@@ -143,6 +207,10 @@ def _kind(head: str) -> DescribedKind | None:
     kind: DescribedKind | None = first_match(kinds, head)
     if kind == "server" and not _is_server(head):
         kind = first_match({name: words for name, words in kinds.items() if name != "server"}, head)
+        # Without a capacity or a drive's name, “NVMe” beside a server's model describes its bays.
+        is_product = capacities(head) or _OTHER_THAN_BAYS.search(head) or part_vocabulary().option_nouns.search(head)
+        if kind == "ssd" and not is_product:
+            kind = "server"
     return "ssd" if kind == "hdd" and _SOLID_STATE.search(head) else kind
 
 

@@ -29,6 +29,8 @@ class Vocabulary(NamedTuple):
     other_equipment: Words
     named_products: Words
     whole_server: Words
+    server_names: Words
+    """Also has the models of the kind ``server``."""
     server_nouns: Words
     server_filler: Words
     option_nouns: Words
@@ -44,6 +46,10 @@ class Vocabulary(NamedTuple):
     """The words of all kinds and accessories. One search for any of them spares most rows a search for each."""
     any_accessory: Words
     any_maker: Words
+    any_extra: Words
+    """The words of whatever a description can name beside a server, or in its place: accessories and services."""
+    beside_devices: Words
+    """The products whose descriptions also name other devices, as a server's does with “USB” or “GPU”."""
 
 
 def _whole_words(patterns: Iterable[str]) -> Words:
@@ -71,7 +77,12 @@ def part_vocabulary() -> Vocabulary:
         name: [pattern for table in tables for words in data[table].values() for pattern in words]
         for name, tables in _UNIONS.items()
     }
-    unions["any_part"] += data["named_products"]
+    unions["server_names"] = [*data["server_names"], *data["kinds"]["server"]]
+    unions["any_part"] += [*data["named_products"], *data["server_names"]]
+    unions["beside_devices"] = [*data["named_products"], *unions["server_names"]]
+    unions["any_extra"] = [*unions["any_accessory"], *data["option_nouns"]]
+    for name in ("accessory", "service", "device"):
+        unions["any_extra"] += data["unsuitable"][name]
     return Vocabulary(**_compiled(data | unions))
 
 
