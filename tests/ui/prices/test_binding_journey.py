@@ -11,6 +11,8 @@ from PySide6.QtWidgets import QAbstractButton, QLineEdit, QPushButton
 
 from tests.support.days import DAY
 from tests.support.prices.distributor_list import part_number, write_distributor_list
+from tests.support.prices.generated_rows import Row, generate_rows, write_rows
+from tests.support.prices.generated_rows import part_number as generated_number
 from tests.support.prices.makers import mixed_rows, write_list
 from tests.support.prices.partner_files import OWN_PARTS, SLOTS, partner_project, write_own_parts, write_whole_quote
 from tests.support.ui.at_offer import open_actions, open_documents
@@ -133,12 +135,13 @@ def test_typed_prices_are_sent_in_at_most_25_inputs(person):
 def test_own_barebones_are_sent_in_at_most_25_inputs(person, tmp_path):
     user = load_prices(person, partner_project(), write_own_parts(tmp_path / "list.csv"))
     user.type("map-markup_percent", "18")
-    forms = person.window.tools.current.price_list.questions.forms
-    assert forms.keys() == SLOTS.keys()
+    data = person.window.tools.current.price_list.report.data
     for number, slots in SLOTS.items():
+        user.click("show-questions")
+        assert data.form.accessibleName().startswith(number)
         for name, count in slots.items():
             user.inputs += 2
-            QTest.keyClicks(forms[number].controls[name].edit, str(count))
+            QTest.keyClicks(data.form.controls[name].edit, str(count))
     user.wait()
     user.click("use-prices")
     assert person.window.tools.current is None
@@ -290,3 +293,23 @@ def test_a_contradiction_is_named_and_a_queried_row_can_be_confirmed(person, tmp
     person.settle(tool)
     assert own_sizer().catalogue.parts["ram-rdimm-32"].price.indicative
     assert own_sizer().catalogue.parts["epyc-8224p"].price.net == Decimal("0.01")
+
+
+def test_a_server_is_changed_in_its_row_from_the_keyboard(person, tmp_path):
+    rows = [row for row in generate_rows("distributor", 0) if row.group != "platforms"]
+    rows.append(Row("Lenovo", "ThinkSystem SR645 V3 Server, 1U, 10x 2.5in SAS/SATA", 5900, "", {}))
+    tool = open_list(person, write_rows(tmp_path / "list.csv", rows))
+    report = tool.price_list.report
+    number = generated_number(len(rows) - 1)
+    assert not report.data.isVisible()
+    QTest.keyClick(select_row(tool, number), Qt.Key.Key_F2)
+    QTest.keyClick(report.data.form.controls["roles"].boxes["backup"], Qt.Key.Key_Space)
+    person.settle(tool)
+    assert str(report.table.current_row().taken_for.text) == "Node, 10 SAS/SATA bays"
+    assert report.data.isVisible()
+    select_row(tool, generated_number(0))
+    assert not report.data.isVisible()
+    person.click(tool.price_list.use_button)
+    person.settle(tool)
+    assert [server.roles for server in own_sizer().catalogue.platforms if server.number == number] == [("compute",)]
+    assert tool.parts.filter_combo.currentText() == "Your parts"

@@ -98,7 +98,9 @@ def load_dearer_parts(person, folder):
 def test_the_click_accepts_other_hardware_and_undo_asks_about_it(seller, tmp_path):
     tool = load_dearer_parts(seller, tmp_path)
     text = statement(tool.price_list.effect)
-    assert "with other hardware\n" in text
+    assert text.endswith("with other hardware")
+    seller.click(tool.price_list.changes_button)
+    assert tool.price_list.changes_label.isVisible()
     assert tool.price_list.effect.property("level") == "warning"
     use_prices(seller, tool)
     assert is_total(seller, text)

@@ -44,10 +44,10 @@ from wizard.ui.widgets.tables.table_view import CellPainter
 PART_ID = "epyc-4245p"
 PRICE_LIST_CSV = """Musterdistribution GmbH;;;;;;
 Artikelnummer;Bezeichnung;Listenpreis;Rabatt %;EK netto;Währung;gültig bis
-epyc-4245p;CPU;"1.234,50";20;;EUR;31.12.2026
+epyc-4245p;CPU;"1.034,50";20;;EUR;31.12.2026
 4711;Modul;"1.000,00";10;"850,00";EUR;31.12.2026
 am5-1u;Server;;;;EUR;31.12.2026
-epyc-4245p;CPU;"1.234,50";20;;EUR;31.12.2026
+epyc-4245p;CPU;"1.034,50";20;;EUR;31.12.2026
 boot-m2-480gb;M.2;"99,90 XYZ";;;;31.12.2026
 ssd-sata-ri-0.96tb;SSD;abc;;;EUR;31.12.2026
 """

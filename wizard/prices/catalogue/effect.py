@@ -40,6 +40,8 @@ class PriceEffect:
     is_warning: bool = False
     new_design: ShownDesign | None = None
     """Set if the text announces other hardware."""
+    changes: Text | None = None
+    """How that hardware differs."""
 
 
 _MAX_NAMED_CHANGES: Final = 6
@@ -88,9 +90,8 @@ def catalogue_effect(catalogue: Catalogue, offer: ShownOffer | None) -> PriceEff
     changes = describe_hardware_changes(offer.assessment.chosen, after.chosen)
     if len(changes) > _MAX_NAMED_CHANGES:
         changes[_MAX_NAMED_CHANGES:] = [Text("and {n} more", n=len(changes) - _MAX_NAMED_CHANGES)]
-    if changes:
-        text = join_texts((text, join_texts(changes, "; ")), "\n")
-    return PriceEffect(text, is_warning=True, new_design=record_design(draft.project, after))
+    listed = join_texts(changes, "; ") if changes else None
+    return PriceEffect(text, is_warning=True, new_design=record_design(draft.project, after), changes=listed)
 
 
 def _continue_with(catalogue: Catalogue, offer: ShownOffer) -> ContinuedDraft:

@@ -1,115 +1,112 @@
-"""One table that asks for what the sizing needs of new parts, and their rows do not state."""
+"""The form for the selected row of a price list: a server's roles and bays, and the data that a new part lacks."""
 
 from __future__ import annotations
 
-from collections.abc import Container, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from functools import partial
-from typing import Final, NamedTuple
+from typing import Final
 
-from PySide6.QtCore import Qt, Signal
-from PySide6.QtWidgets import QGridLayout, QWidget
+from PySide6.QtCore import Signal
 
 from wizard.model.imported.price_list import PartQuestion
 from wizard.model.parts.catalogue import Catalogue
 from wizard.prices.parts.articles import row_key
 from wizard.prices.parts.new_parts import sketch_row
-from wizard.prices.parts.part_sketches import PartSketch
+from wizard.prices.parts.part_sketches import PartSketch, sketch_of
+from wizard.prices.price_lists.review import ReviewedRow
 from wizard.ui.prices.part_form import PartForm
 from wizard.ui.text.i18n import tr
-from wizard.ui.widgets.base import Card, clear_layout, create_button, create_label, create_separator
+from wizard.ui.widgets.base import Card, not_none
 from wizard.ui.widgets.tab_order import set_visual_tab_order
 
-_ROWS_AT_ONCE: Final = 10
 _FIELDS_PER_ROW: Final = 3
+_SERVER_FIELDS: Final = ("roles", "bays")
 
 
-class AskedPart(NamedTuple):
-    """A question with the part that its row describes."""
-
-    question: PartQuestion
-    sketch: PartSketch
-
-
-def asked_parts(questions: Sequence[PartQuestion], catalogue: Catalogue, kinds: Mapping[str, str]) -> list[AskedPart]:
-    """Pair each question with its part; slow for a long list."""
-    sketches = (
-        (question, sketch_row(question.row, catalogue, kinds.get(row_key(question.row)))) for question in questions
-    )
-    return [AskedPart(question, sketch) for question, sketch in sketches if sketch is not None]
-
-
-class PartQuestionsTable(Card):
-    """A row per part. Rows are only ever added for a list, so that none moves while it is being filled in."""
+class RowDataCard(Card):
+    """Shows one row's form at a time. A form keeps what was typed into it until the list is closed."""
 
     answered = Signal(str, object)
     """Carries the row's number or description, and the entered values by field."""
 
     def __init__(self) -> None:
-        super().__init__(
-            tr("Missing technical data"),
-            tr("A part is imported once its fields are filled in. Skip what you do not sell."),
-        )
+        super().__init__()
         self.setObjectName("part-questions")
-        self.forms: dict[str, PartForm] = {}
-        self._row_widgets: dict[str, tuple[QWidget, ...]] = {}
-        self._waiting: Sequence[AskedPart] = ()
+        self.setAccessibleName(tr("Technical data"))
+        self.body.addStretch(1)
+        self.form: PartForm | None = None
+        self._forms: dict[str, PartForm] = {}
+        self._questions: dict[int, PartQuestion] = {}
+        self._kinds: Mapping[str, str] = {}
         self._catalogue: Catalogue | None = None
-        self._grid = QGridLayout()
-        self._grid.setHorizontalSpacing(20)
-        self._grid.setColumnStretch(0, 1)
-        self._grid.setColumnStretch(1, 2)
-        self.body.addLayout(self._grid)
-        self._more_button = create_button("", "link", name="more-questions")
-        self._more_button.clicked.connect(lambda: self._add_rows(_ROWS_AT_ONCE))
-        self.body.addWidget(self._more_button, 0, Qt.AlignmentFlag.AlignLeft)
         self.hide()
 
     def clear(self) -> None:
-        """Remove the rows of the previous list."""
-        self.forms = {}
-        self._row_widgets = {}
-        clear_layout(self._grid)
-        self.hide()
+        """Remove the forms of the previous list."""
+        for key in list(self._forms):
+            self.remove_form(key)
 
-    def remove_question(self, key: str) -> None:
-        """Remove the form of a row that has become another kind of part."""
-        self.forms.pop(key, None)
-        for widget in self._row_widgets.pop(key, ()):
-            widget.hide()
+    def remove_form(self, key: str) -> None:
+        """Remove the form of a row that has become another part."""
+        if (form := self._forms.pop(key, None)) is None:
+            return
+        if form is self.form:
+            self.form = None
+        form.hide()
+        form.deleteLater()
 
-    def show_questions(self, asked: Sequence[AskedPart], catalogue: Catalogue, chosen: Container[str]) -> None:
-        """Show the first questions and those of the ``chosen`` rows, and offer the others."""
+    def set_questions(self, questions: Sequence[PartQuestion], catalogue: Catalogue, kinds: Mapping[str, str]) -> None:
+        """Set what the rows lack; ``kinds`` has the catalogue lists that the user has chosen for rows."""
+        self._questions = {question.row.number: question for question in questions}
         self._catalogue = catalogue
-        self._waiting = [part for part in asked if row_key(part.question.row) not in self.forms]
-        # The user waits for the form of a row that they have just made a new part.
-        self._waiting = sorted(self._waiting, key=lambda part: row_key(part.question.row) not in chosen)
-        waiting_chosen = sum(row_key(part.question.row) in chosen for part in self._waiting)
-        self._add_rows(max(waiting_chosen, _ROWS_AT_ONCE - len(self.forms)))
+        self._kinds = kinds
 
-    def _add_rows(self, count: int) -> None:
-        assert self._catalogue is not None
-        for question, sketch in self._waiting[:count]:
-            key = row_key(question.row)
-            line = self._grid.rowCount()
-            form = self.forms[key] = PartForm(sketch, question.fields, self._catalogue, _FIELDS_PER_ROW, is_brief=True)
-            form.edited.connect(partial(self._on_edited, key, sketch))
-            name = " ".join(f"{question.row.part} {question.row.text[:300]}".split())
-            form.setAccessibleName(name)
-            separator = create_separator()
-            label = create_label(name, "small", wrap=True)
-            self._row_widgets[key] = (separator, label, form)
-            self._grid.addWidget(separator, line, 0, 1, 2)
-            self._grid.addWidget(label, line + 1, 0)
-            self._grid.addWidget(form, line + 1, 1)
-        self._waiting = self._waiting[count:]
-        self._more_button.setText(tr("Show more ({n:number})", n=len(self._waiting)))
-        self._more_button.setAccessibleName(self._more_button.text())
-        self._more_button.setVisible(bool(self._waiting))
-        self.setVisible(bool(self.forms))
-        set_visual_tab_order(self.window())
+    def has_form(self, row: ReviewedRow) -> bool:
+        """Return whether a row has data to enter or to change."""
+        is_server = row.taken_for is not None and row.taken_for.server is not None
+        return is_server or row.row.number in self._questions
+
+    def show_row(self, row: ReviewedRow | None) -> None:
+        """Show the form of a row that has one, or else hide the card."""
+        form = None
+        if row is not None:
+            form = self._forms.get(row_key(row.row)) or self._build_form(row)
+        if form is self.form:
+            self.setVisible(form is not None)
+            return
+        if self.form is not None:
+            self.form.hide()
+        self.form = form
+        self.setVisible(form is not None)
+        if form is not None:
+            form.show()
+            set_visual_tab_order(self.window())
+
+    def focus_first_field(self) -> None:
+        """Put the focus into the form."""
+        if self.form is not None:
+            next(iter(self.form.fields.values())).control.setFocus()
+
+    def _build_form(self, row: ReviewedRow) -> PartForm:
+        catalogue = not_none(self._catalogue)
+        key = row_key(row.row)
+        names: tuple[str, ...] = ()
+        if (question := self._questions.get(row.row.number)) is not None:
+            sketch = not_none(sketch_row(row.row, catalogue, self._kinds.get(key)))
+            names = question.fields
+        else:
+            sketch = sketch_of(not_none(not_none(row.taken_for).server), "platforms")
+        if sketch.group == "platforms":
+            names = tuple(dict.fromkeys((*_SERVER_FIELDS, *names)))
+        form = PartForm(sketch, names, catalogue, _FIELDS_PER_ROW, is_brief=True)
+        form.setAccessibleName(" ".join(f"{row.row.part} {row.row.text[:300]}".split()))
+        form.edited.connect(partial(self._on_edited, key, sketch))
+        self.body.insertWidget(0, form)
+        self._forms[key] = form
+        return form
 
     def _on_edited(self, key: str, described: PartSketch) -> None:
-        form = self.forms[key]
+        form = self._forms[key]
         sketch, errors = form.read()
         form.show_errors({name: error for name, error in errors.items() if error != tr("a value is required")})
         entered = (name for name in form.controls if name not in errors)

@@ -46,8 +46,10 @@ class AssignmentRow(QWidget):
             (create_label(tr("This row is")), self.group_combo, self.part_combo, self.button)
         ):
             grid.addWidget(widget, 0, number)
+        self.data_button = create_button("", name="row-data")
+        grid.addWidget(self.data_button, 0, 4)
         grid.setColumnStretch(2, 1)
-        grid.addWidget(self.message, 1, 0, 1, 4)
+        grid.addWidget(self.message, 1, 0, 1, 5)
         self.group_combo.currentIndexChanged.connect(self._fill_parts)
         self.part_combo.currentIndexChanged.connect(self._show_differences)
         self.button.clicked.connect(self._on_assign)
@@ -61,12 +63,9 @@ class AssignmentRow(QWidget):
         self._row = (
             row if row is not None and row.kind in ("unknown-part", "incomplete", "proposed", "refused") else None
         )
-        self.setEnabled(self._row is not None)
-        if (
-            self._row is not None
-            and self._catalogue is not None
-            and (group := group_for_row(self._row, self._catalogue))
-        ):
+        for widget in (self.group_combo, self.part_combo, self.button):
+            widget.setEnabled(self._row is not None)
+        if row is not None and self._catalogue is not None and (group := group_for_row(row, self._catalogue)):
             self.group_combo.setCurrentIndex(self.group_combo.findData(group))
         self._fill_parts()
 
@@ -81,6 +80,8 @@ class AssignmentRow(QWidget):
             for part in sorted(parts, key=lambda part: (part.id != row.part_id, len(self._differences(part)))):
                 self.part_combo.addItem(i18n.current_language().translate(part.full_name)[:120], part.id)
             self.part_combo.addItem(tr("A new part, with data that I enter"), NEW_PART)
+            if row.part_id == NEW_PART or row.kind == "incomplete":
+                self.part_combo.setCurrentIndex(self.part_combo.count() - 1)
         self._show_differences()
 
     def _show_differences(self) -> None:
