@@ -58,7 +58,8 @@ def test_cancelling_leaves_no_result_until_the_next_change(open_window, monkeypa
 
 def test_the_workbook_of_a_large_fleet_says_which_calculations_it_omits():
     project = shops({}, MAX_CALCULATED_SITES)
-    book = openpyxl.load_workbook(io.BytesIO(workbook(make_offer(project, size(project), on=DAY), ENGLISH)))
+    content = workbook(make_offer(project, size(project), on=DAY), ENGLISH, edition="complete")
+    book = openpyxl.load_workbook(io.BytesIO(content))
     assert book["Calculations"]["A2"].value.startswith("Sites after the first 30")
     numbers = {name.split("_")[1] for name in book.defined_names if name.startswith("Calc_")}
     assert {"30", "31"} & numbers == {"30"}

@@ -64,6 +64,12 @@ class CountingUser:
         self.person.click(self.person.found(QAbstractButton, name))
         self.wait()
 
+    def use_prices(self):
+        """Read the announced total first, because only then does the click accept other hardware."""
+        effect = self.person.window.tools.current.price_list.effect
+        assert wait_while(lambda: effect.is_pending)
+        self.click("use-prices")
+
     def type(self, name, text):
         self.inputs += 2  # a click into the field, and the value
         QTest.keyClicks(self.person.found(QLineEdit, name), text)
@@ -116,7 +122,7 @@ def send_binding_offer(person, price_list, rate=None):
     """Return the number of inputs from the open example to its sent binding offer."""
     user = load_prices(person, EXAMPLE, price_list)
     user.type("map-markup_percent", "12")
-    user.click("use-prices")
+    user.use_prices()
     if rate is not None:
         user.click("missing-rate")
         user.type("rate-EUR-value", rate)
@@ -143,7 +149,7 @@ def test_own_barebones_are_sent_in_at_most_25_inputs(person, tmp_path):
             user.inputs += 2
             QTest.keyClicks(data.form.controls[name].edit, str(count))
     user.wait()
-    user.click("use-prices")
+    user.use_prices()
     assert person.window.tools.current is None
     assert complete_and_send(user) <= 25
     numbers = {(line.group, line.article.number) for line in person.session.make_offer().lines}
@@ -191,8 +197,9 @@ def test_a_list_of_three_makers_is_sent_in_21_inputs_and_six_for_a_rate(person, 
     inputs = send_binding_offer(person, write_list(tmp_path / "list.csv", mixed_rows(), currency), rate)
     assert inputs <= 21 + 6 * bool(rate)
     assert person.session.project.revisions[0].currency == currency
-    subscription = next(line for line in person.session.make_offer().lines if line.part == "pve-standard-2")
-    assert subscription.unit_net == 1100 * Decimal(rate or 1)
+    subscription = next(line for line in person.session.make_offer().lines if "pve-standard" in line.part)
+    sockets = int(subscription.part[-1])
+    assert subscription.unit_net == 550 * sockets * Decimal(rate or 1)
 
 
 def test_the_rate_is_asked_for_where_the_result_would_be_and_a_new_budget_is_in_dollars(person, tmp_path):

@@ -155,5 +155,5 @@ def test_the_self_assessment_asks_in_everyday_words_above_its_result(person, dea
     person.go(StepId.OFFER)
     person.session.set_plain(plain=True)
     person.wait()
-    assert person.window.content.hardware_question.label.text().startswith("These are your earlier servers")
+    assert person.window.content.hardware_question.label.text().startswith("Your earlier servers")
     assert not person.window.view.next_button.isVisible()

@@ -66,7 +66,8 @@ class HardwareQuestion:
         """Say which hardware is shown, what it cost earlier, and why there is a new design."""
         earlier = self.earlier
         shown = Text("as of {day}", day=earlier.date)
-        if earlier.total_net is not None:
+        is_same_total = self.shows_earlier and earlier.total_net == self.keeping.total_net
+        if earlier.total_net is not None and not is_same_total:
             shown = Text("{total:estimate} {currency} on {day}")
             shown = shown.filled(total=earlier.total_net, currency=earlier.currency, day=earlier.date)
         sentence = (_EVERYDAY_SENTENCES if in_everyday_words else _SENTENCES)[self.reason].filled(shown=shown)

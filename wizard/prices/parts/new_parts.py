@@ -63,11 +63,11 @@ class NewParts:
         self._catalogue = catalogue
         self._mapping = mapping
         sketches = ((row.number, sketch_row(row, catalogue, mapping.kinds.get(row_key(row)))) for row in rows)
-        self._drafts = {number: sketch for number, sketch in sketches if sketch is not None}
+        self._sketches = {number: sketch for number, sketch in sketches if sketch is not None}
 
     def described(self, row: PriceRow) -> PartSketch | None:
         """Return a row's part as the list describes it; None if it is no part."""
-        return self._drafts.get(row.number)
+        return self._sketches.get(row.number)
 
     def completed(self, row: PriceRow) -> PartSketch:
         """Return a row's part with the user's answers; a text is read as the field requires.
@@ -77,7 +77,7 @@ class NewParts:
         InputFault
             If a text is no value of its field.
         """
-        sketch = self._drafts[row.number]
+        sketch = self._sketches[row.number]
         answers = self._mapping.part_data.get(row_key(row), {})
         values = parse_answers(sketch.model, answers, row_key(row))
         return sketch.with_answers(values) if values else sketch
@@ -85,7 +85,7 @@ class NewParts:
     @cached_property
     def _server_values(self) -> dict[str, set[str]]:
         """The processor families and memory types that any server takes, be it in the catalogue or in the list."""
-        sketches = (sketch.values for sketch in self._drafts.values() if sketch.group == "platforms")
+        sketches = (sketch.values for sketch in self._sketches.values() if sketch.group == "platforms")
         servers = [*map(dict, self._catalogue.platforms), *sketches]
         return {
             "cpus": {family for server in servers for family in server.get("cpu_families", ())},
@@ -96,7 +96,7 @@ class NewParts:
         """Return whether a design could use a row's part, so that its missing data is worth a question."""
         if row_key(row) in self._mapping.kinds:
             return True
-        sketch = self._drafts[row.number]
+        sketch = self._sketches[row.number]
         if sketch.group == "cpus":
             return sketch.values.get("family") in self._server_values["cpus"]
         if sketch.group == "memory":
