@@ -14,6 +14,7 @@ from tests.support.days import DAY
 from tests.support.features import project_data
 from tests.support.prices.labelled_rows import LABELLED
 from tests.support.prices.makers import many_rows, sizer_for
+from tests.support.prices.own_lists import sizer_listing
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.inputs.project import Project
 from wizard.offer.items.position_edits import change_terms
@@ -42,8 +43,9 @@ def test_a_long_price_list(tmp_path, monkeypatch):
 
 @pytest.mark.parametrize("mode", ["indication", "binding"])
 def test_assessment_with_many_accepted_parts(mode):
-    """Assess the same projects alternately with 5,000 products of four makers and with the bundled catalogue."""
-    sizers = {"own": sizer_for(many_rows(scaled(5000, 50))), "bundled": bundled_sizer()}
+    """Assess the same projects alternately with 5,000 products of four makers, a few own prices, and none."""
+    a_few = sizer_listing(("epyc-9124", "epyc-9354p", "ram-rdimm-32", "ram-rdimm-64", "ssd-nvme-ri-3.84tb"))
+    sizers = {"own": sizer_for(many_rows(scaled(5000, 50))), "a few own": a_few, "bundled": bundled_sizer()}
     seconds = {name: [] for name in sizers}
     for guests in range(10, 40 * RUNS + 11, 40):
         project = change_terms(Project.model_validate(project_data([], guests)), mode=mode)

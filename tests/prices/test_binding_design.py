@@ -146,8 +146,7 @@ def test_pricing_exactly_the_items_of_a_quote_keeps_its_hardware(layout, seed):
     assert quoted.backup is not None
     items = [line for line in quoted.bill if not line.supported_array]  # own prices end that estimate
     assert [line.part for line in binding.bill] == [line.part for line in items]
-    # The list has only the quoted module, so empty memory channels are no deviation.
-    assert binding.deviations == tuple(deviation for deviation in quoted.deviations if deviation.rule != "memory")
+    assert [missed.text for missed in binding.deviations] == [missed.text for missed in quoted.deviations]
     # With a copy, the datastore is as large as on the server without it, whose parts the quote does not have.
     for before, after in zip(items, binding.bill, strict=True):
         is_datastore = before.group == "backup" and before.part.startswith("hdd")

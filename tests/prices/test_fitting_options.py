@@ -24,6 +24,7 @@ from tests.support.property_runs import example_count
 from wizard.engine.hardware_changes.change import set_value
 from wizard.engine.pipeline.inputs import change_context
 from wizard.engine.search.missing_parts import describe_requirement
+from wizard.engine.search.ranking import unexplained_deviations
 from wizard.flow.offers import make_offer
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.inputs.answers import with_answers
@@ -65,9 +66,9 @@ def test_cheaper_options_of_other_makers_are_not_used():
 def test_the_search_finds_the_cheapest_maker():
     project = with_answers(BINDING, {"backup.wanted": False, "preferences.topology": "hci-ceph"})
     totals = {maker: chosen(with_answers(project, {"preferences.vendor": maker}), mixed_sizer(3)) for maker in SERVERS}
-    best = min((len(design.deviations), design.comparison_net) for design in totals.values() if design)
+    best = min((len(unexplained_deviations(design)), design.comparison_net) for design in totals.values() if design)
     free = chosen(project, mixed_sizer(3))
-    assert (len(free.deviations), free.comparison_net) == best
+    assert (len(unexplained_deviations(free)), free.comparison_net) == best
 
 
 def test_cheaper_ocp_cards_fill_only_the_ocp_slots():

@@ -36,6 +36,8 @@ def with_dearer_processor(deal, surcharge):
 
 
 def with_other_own_processors(deal):
-    """Return the catalogue of a seller whose list has every processor but that of the deal."""
-    listed = {cpu.id for cpu in BUNDLED.cpus} - {nodes_of(deal.design).cpus.part.id}
+    """Return the catalogue of a seller whose range has every processor but that of the deal."""
+    servers = [server for server in BUNDLED.platforms if not server.maker_only]
+    listed = {part.id for part in (*servers, *BUNDLED.cpus, *BUNDLED.memory, *BUNDLED.drives)}
+    listed -= {nodes_of(deal.design).cpus.part.id}
     return with_own_prices(BUNDLED, lambda part: 100 if part.id in listed else None)

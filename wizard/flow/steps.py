@@ -392,6 +392,7 @@ def shown_step(step: StepId, *, plain: bool) -> WizardStep:
 
 _DESIGN_PATHS = (
     "preferences.array",
+    "preferences.only_own_parts",
     "preferences.new_switches",
     "preferences.two_cards",
     "preferences.management_network",

@@ -4,15 +4,19 @@ from __future__ import annotations
 
 import json
 from collections import Counter
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
+from decimal import Decimal
 from functools import cache
 from pathlib import Path
+from statistics import median
 
 from pydantic import TypeAdapter
 
 from wizard.assets import AssetKind, asset_folder
 from wizard.model.parts.catalogue import CATALOGUE_FORMAT, NO_PRICE, Catalogue, Part
+from wizard.model.results.conversion import convert_price
 from wizard.model.values.faults import FileFault
+from wizard.model.values.money import to_cents
 from wizard.model.values.text import Text
 from wizard.paths import check_path
 from wizard.persistence.faults import truncate_faults, with_location
@@ -58,7 +62,30 @@ def catalogue_of(own: Path | None) -> Catalogue:
     if own is None:
         return bundled_catalogue()
     corrected = with_corrected_servers(read_catalogue(own), bundled_catalogue())
-    return _with_listed_parts(_with_bundled_classes(corrected))
+    catalogue = _with_listed_parts(_with_bundled_classes(corrected))
+    return catalogue if catalogue.price_levels else with_price_levels(catalogue)
+
+
+def with_price_levels(catalogue: Catalogue) -> Catalogue:
+    """Return a catalogue whose price levels follow its present prices. The median ignores a single odd price."""
+    levels = {}
+    for name, parts in catalogue.groups.items():
+        ratios = list(_ratios_to_examples(parts, catalogue))
+        if ratios:
+            levels[name] = to_cents(median(ratios))
+    return catalogue if levels == catalogue.price_levels else catalogue.model_copy(update={"price_levels": levels})
+
+
+def _ratios_to_examples(parts: Iterable[Part], catalogue: Catalogue) -> Iterator[Decimal]:
+    """Yield the ratio of each own price to the bundled price of its class."""
+    bundled = bundled_catalogue()
+    for part in filter(catalogue.is_listed_by_vendor, parts):
+        example = bundled.parts.get(part.class_id or part.id)
+        if example is None or not example.price.net:
+            continue
+        example_price = example.price.model_copy(update={"currency": bundled.currency})
+        example_net = convert_price(example_price, catalogue).net
+        yield convert_price(part.price, catalogue).net / example_net
 
 
 def read_catalogue_for_editing(own: Path | None) -> tuple[Catalogue, StoredVersion | None]:
@@ -123,7 +150,8 @@ def write_catalogue(catalogue: Catalogue, path: Path, instead_of: str | None = N
     """Write a catalogue and return its version; the previous file is kept as ``.bak``.
 
     With ``instead_of``, only that version of the file is replaced; an empty string means that no file may exist.
-    It contains purchase prices, so a new file is readable only by its owner until the permissions are changed.
+    The price levels are renewed. The file contains purchase prices, so a new one is readable only by its owner until
+    the permissions are changed.
 
     Raises
     ------
@@ -132,7 +160,7 @@ def write_catalogue(catalogue: Catalogue, path: Path, instead_of: str | None = N
     SaveFault
         If it could not be written; the old file is unchanged.
     """
-    data = catalogue.model_dump(mode="json", exclude_defaults=True)
+    data = with_price_levels(catalogue).model_dump(mode="json", exclude_defaults=True)
     text = json.dumps({"format": CATALOGUE_FORMAT, **data}, ensure_ascii=False, indent=1) + "\n"
     content = text.encode("utf-8")
     is_private = is_in_config_folder(path) or check_path(path).is_missing

@@ -32,7 +32,7 @@ def test_a_small_metadata_drive_serves_60_terabytes(with_small_ssd):
 
 
 def test_the_part_that_would_save_a_server_is_named(with_small_ssd):
-    deal = deal_of(150, sizer=with_small_ssd, backup__min_capacity="100 TB")
+    deal = deal_of(175, sizer=with_small_ssd, backup__min_capacity="100 TB")
     gap = undecided_price_gap(deal.project, deal.assessment, deal.sizer.size, DAY)
     assert "The backup needs 2 servers instead of 1." in str(gap.text)
     assert "Backup server: 960 GB SATA SSD" in str(gap.text)
@@ -52,7 +52,7 @@ def test_a_small_saving_needs_a_decision_only_above_the_budget(tmp_path):
     rows = ("Part number,Manufacturer,Description,Purchase price EUR", ssd)
     path.write_text("\n".join(rows), encoding="utf-8")
     catalogue, *_ = import_price_list(path, SIZER.catalogue, DAY, (), PriceMapping(markup_percent=18), accept=True)
-    deal = deal_of(18, sizer=replace(SIZER, catalogue=catalogue.on_sale))
+    deal = deal_of(18, sizer=replace(SIZER, catalogue=catalogue.on_sale), preferences__only_own_parts=True)
     assert undecided_price_gap(deal.project, deal.assessment, deal.sizer.size, DAY) is None
     deal.answer({"budget.net": int(deal.total) // 2})
     assert "would save" in str(undecided_price_gap(deal.project, deal.assessment, deal.sizer.size, DAY).text)

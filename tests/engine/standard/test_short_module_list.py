@@ -35,10 +35,12 @@ def test_the_shares_yield_only_where_a_usual_module_is_missing():
 
 
 @pytest.mark.slow
-def test_nodes_and_backup_server_get_no_needless_memory_and_no_warning():
+def test_nodes_and_backup_server_get_no_needless_memory_and_the_empty_channels_are_stated():
     sizer = replace(SIZER, catalogue=with_modules(32, 64))
     design = deal_of(sizer=sizer, workload__groups=vm_groups((40, 4, 16, 200))).design
     memory = {nodes.role: nodes.memory_bytes // GIB for nodes in design.nodes}
     assert memory["compute"] == 8 * 64
     assert memory["backup"] <= 64
-    assert "memory" not in {deviation.rule for deviation in design.deviations}
+    (deviation,) = (deviation for deviation in design.deviations if deviation.rule == "memory")
+    assert "8 of its 12 memory channels" in str(deviation.text)
+    assert deviation.is_pinned, "no other topology wins for filling the channels"

@@ -164,7 +164,9 @@ def cheapest_backup_server(
             return cheapest
         return suitable if suitable.cents < below_cents else None
 
-    chosen = best_among(search_cache.backup_variants, max_cents)
+    chosen = best_among(_own_beside_examples(search_cache), max_cents)
+    if chosen is None:
+        chosen = best_among(search_cache.backup_variants, max_cents)
     if chosen is None:
         return None
     # The backup is planned before the nodes, so it is not yet known whether the cluster is too large for a tower.
@@ -172,6 +174,15 @@ def cheapest_backup_server(
     if not racks:
         return chosen
     return replace(chosen, rack_alternative=best_among(racks, sys.maxsize))
+
+
+def _own_beside_examples(search_cache: SearchCache) -> list[PlatformVariant]:
+    """Return the vendor's servers if example servers compete, which must not displace one that holds the backups."""
+    catalogue = search_cache.context.catalogue
+    variants = search_cache.backup_variants
+    if not any(variant.platform.id in catalogue.competing_examples for variant in variants):
+        return []
+    return [variant for variant in variants if catalogue.is_listed_by_vendor(variant.platform)]
 
 
 def _racks_in_place_of(server: BackupServer, search_cache: SearchCache) -> list[PlatformVariant]:

@@ -2,20 +2,22 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from datetime import date
 
 from wizard.engine.bill.pricing import OfferPrices, catalogue_at_selling_prices
 from wizard.engine.calculation.ledger import Ledger
 from wizard.engine.part_search.catalogue_cache import catalogue_cache_for
+from wizard.engine.part_search.pin_validation import parts_required_by_pins
 from wizard.engine.pipeline.validation import with_possible_pins
 from wizard.engine.requirements.context import Context, build_context
 from wizard.engine.requirements.defaults import resolve_answers
+from wizard.engine.search.example_parts import part_preference
 from wizard.engine.search.ranked_proposal import Proposer
 from wizard.engine.search.ranking import (
     TotalPriceFunction,
     design_net_total,
 )
-from wizard.engine.search.vendor_parts import unpriced_part_ids
 from wizard.model.inputs.project import Project
 from wizard.model.inputs.standard import NO_TRADE_OFFS
 from wizard.model.parts.catalogue import Catalogue
@@ -31,8 +33,8 @@ def proposer_for(
     rules = rulebook.with_changes(project.rules)
     prices = OfferPrices(project.offer, catalogue.currency, catalogue)
     priced = _at_selling_prices(project, catalogue, rules)
-    unpriced = unpriced_part_ids(project, catalogue, on)
-    return Proposer(priced, rules, on, prices, total, unpriced)
+    preference = part_preference(project, catalogue, rules, on)
+    return Proposer(priced, rules, on, prices, total, preference.last_resorts, preference.handicaps)
 
 
 def evaluation_context(project: Project, catalogue: Catalogue, rulebook: Rulebook, on: date) -> Context:
@@ -43,23 +45,26 @@ def evaluation_context(project: Project, catalogue: Catalogue, rulebook: Ruleboo
 
 
 def change_context(project: Project, catalogue: Catalogue, rulebook: Rulebook, on: date) -> Context:
-    """Return the context in which hardware is changed. Parts without a price of the vendor's follow last."""
+    """Return the context in which hardware is changed. It prefers the vendor's parts as the search does."""
     proposer = proposer_for(project, catalogue, rulebook, on)
     trade_offs = NO_TRADE_OFFS
     if project.kept_for is not None and project.budget.net is not None:
         trade_offs = project.kept_for.trade_offs
     searched = with_possible_pins(project, catalogue) if project.configuration else project
     answers = resolve_answers(searched, proposer.rules, trade_offs)
-    return build_context(answers, preferring_priced_parts(proposer), Ledger(proposer.rules), on)
+    return build_context(answers, proposer.compared_parts(), Ledger(proposer.rules), on)
 
 
-def preferring_priced_parts(proposer: Proposer) -> Catalogue:
-    """Return the catalogue in which the parts without a price of the vendor's are the last resort."""
-    priced = proposer.catalogue
-    if not proposer.unpriced:
-        return priced
-    all_lists = frozenset(priced.groups)
-    return catalogue_cache_for(priced, proposer.rules).avoiding(proposer.unpriced, all_lists)
+def undominated_parts(
+    project: Project, parts: Catalogue, rules: Rulebook, priced_models: Iterable[str] = ()
+) -> Catalogue:
+    """Return the parts that the cheapest new hardware may have, and those that the project asks for."""
+    pinned = frozenset(priced_models)
+    for pins in project.pins_by_path.values():
+        pinned |= parts_required_by_pins(pins, parts)
+    if any(group.gpu for group in project.workload.groups):
+        pinned |= parts.gpu_platforms
+    return catalogue_cache_for(parts, rules).without_dominated(pinned, needs_licences(project))
 
 
 def needs_licences(project: Project) -> bool:

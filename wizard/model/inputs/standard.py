@@ -136,7 +136,7 @@ class Deviation:
     lowered_to: DesignStandard | None = None
     """If there is a cause: the standard whose limit the design keeps instead."""
     is_pinned: Annotated[bool, Field(exclude=True)] = False
-    """Whether a pin or the vendor's range of cards forces it, so that it does not count against the topology."""
+    """Whether a pin or the vendor's range of parts forces it, so that it does not count against the topology."""
     sites: Annotated[tuple[int, ...], Field(exclude=True)] = field(default=(), compare=False)
     """The indices of the clusters that ``text`` names; empty if it concerns the whole design."""
     is_of_backup: Annotated[bool, Field(exclude=True)] = field(default=False, compare=False)

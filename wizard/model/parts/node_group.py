@@ -415,6 +415,11 @@ def existing_servers_of(groups: Iterable[NodeGroup | None]) -> Iterator[Server]:
     return (group.server.model_copy(update={"count": group.count}) for group in groups if group and group.server)
 
 
+def replaced_module_count(groups: Iterable[NodeGroup]) -> int:
+    """Return how many working memory modules are taken out of existing servers."""
+    return sum(group.count * group.replaced_modules for group in groups)
+
+
 def is_quoted(nodes: NodeGroup) -> bool:
     """Return whether servers are bought as a supplier has configured them."""
     return not nodes.owned and nodes.chassis is not None and isinstance(nodes.chassis.part, ConfiguredPlatform)

@@ -19,6 +19,7 @@ from wizard.model.results.assessment import Assessment
 from wizard.model.values.exchange import MissingRateFault
 from wizard.model.values.text import Text
 from wizard.offer.currency import entered_currency, with_entered_currency
+from wizard.persistence.catalogues import with_price_levels
 from wizard.prices.price_lists.price_list_import import apply_price_list
 
 
@@ -96,7 +97,7 @@ def catalogue_effect(catalogue: Catalogue, offer: ShownOffer | None) -> PriceEff
 
 def _continue_with(catalogue: Catalogue, offer: ShownOffer) -> ContinuedDraft:
     """Size the draft as the window does once the catalogue is in use."""
-    sizer = replace(offer.sizer, catalogue=catalogue.on_sale)
+    sizer = replace(offer.sizer, catalogue=with_price_levels(catalogue).on_sale)
     project, shown = offer.stored
     previous_currency = offer.sizer.catalogue.currency
     if catalogue.currency != previous_currency:

@@ -1,0 +1,106 @@
+"""Laws of sizing with a seller's own prices, for lists from one row to a whole range.
+
+B. Cheaper parts without a server raise a total by no more than the rulebook's margin.
+C. Economy costs no more than Standard, and Standard no more than Performance, unless the higher standard
+   uses an example where the lower one has only own parts. Without own servers, the difference is then
+   within the margin.
+D. No working server or module is given up if a cheaper design keeps it.
+E. If nodes are bought and none is the seller's server, the assessment says why.
+"""
+
+from decimal import Decimal
+from fractions import Fraction
+from itertools import pairwise
+
+import pytest
+
+from tests.support.days import DAY
+from tests.support.deals import SIZER
+from tests.support.prices.own_lists import (
+    BUNDLED,
+    CHF_PER_EUR,
+    DEAL_KINDS,
+    sizer_listing,
+    some_options,
+    some_project,
+    some_servers,
+    whole_range,
+)
+from tests.support.property_runs import example_count
+from wizard.model.inputs.answers import with_answer
+
+pytestmark = [pytest.mark.slow, pytest.mark.thinned]
+SEEDS = range(example_count(8))
+MARGIN = SIZER.rulebook("choice.own_part_margin")
+MAIN_LISTS = ("platforms", "cpus", "memory", "drives")
+LISTS = {
+    "options": some_options,
+    "servers": some_servers,
+    "both": lambda seed: (*some_servers(seed), *some_options(seed)),
+    "range": whole_range,
+}
+
+
+def sized(project, sizer, **options):
+    return sizer.size(project, DAY, depth="design", **options)
+
+
+def currency_of(seed):
+    return "CHF" if seed % 3 == 1 else "EUR"
+
+
+def kinds_with_examples(design):
+    """Return the kinds of main parts in which the nodes have an example."""
+    examples = {line.part for line in design.bill if line.price_indicative and line.group == "nodes"}
+    return {name for name in MAIN_LISTS if any(part.id in examples for part in BUNDLED.groups[name])}
+
+
+def kept_hardware(design):
+    """Return the servers that stay, and then the modules; in a comparison, more is better."""
+    replaced = sum(group.count * group.replaced_modules for group in design.configuration.server_groups())
+    return design.retained_nodes, -replaced
+
+
+@pytest.mark.parametrize("seed", SEEDS)
+@pytest.mark.parametrize("kind", DEAL_KINDS)
+def test_cheaper_parts_raise_a_total_by_at_most_the_margin(kind, seed):
+    project = some_project(kind, seed)
+    currency = currency_of(seed)
+    before = sized(project, SIZER).offer_total_net * (CHF_PER_EUR if currency == "CHF" else Decimal(1))
+    after = sized(project, sizer_listing(some_options(seed), currency=currency)).offer_total_net
+    assert Fraction(after) <= Fraction(before) * (1 + MARGIN)
+
+
+@pytest.mark.parametrize("seed", SEEDS)
+@pytest.mark.parametrize("listed", LISTS)
+def test_a_higher_standard_costs_no_less(listed, seed):
+    project = some_project(DEAL_KINDS[seed % len(DEAL_KINDS)], seed)
+    sizer = sizer_listing(LISTS[listed](seed), currency=currency_of(seed))
+    projects = (with_answer(project, "preferences.standard", name) for name in ("economy", "standard", "performance"))
+    for lower, higher in pairwise(sized(variant, sizer) for variant in projects):
+        if lower.offer_total_net > higher.offer_total_net:
+            assert kinds_with_examples(higher.chosen) - kinds_with_examples(lower.chosen)
+        if listed == "options":
+            assert lower.offer_total_net <= Fraction(higher.offer_total_net) * (1 + MARGIN)
+
+
+@pytest.mark.parametrize("seed", SEEDS)
+@pytest.mark.parametrize("listed", LISTS)
+def test_working_hardware_stays_if_a_cheaper_design_keeps_it(listed, seed):
+    project = some_project("extension", seed)
+    sizer = sizer_listing(LISTS[listed](seed), currency=currency_of(seed))
+    offered = sized(project, sizer)
+    with_any_part = sized(project, sizer, admitted=BUNDLED.parts)
+    if with_any_part.offer_total_net < offered.offer_total_net:
+        assert kept_hardware(offered.chosen) >= kept_hardware(with_any_part.chosen)
+
+
+@pytest.mark.parametrize("seed", SEEDS)
+@pytest.mark.parametrize("kind", DEAL_KINDS)
+@pytest.mark.parametrize("listed", ["servers", "range"])
+def test_an_unused_server_of_the_seller_has_a_reason(listed, kind, seed):
+    own = LISTS[listed](seed)
+    assessment = sized(some_project(kind, seed), sizer_listing(own, currency=currency_of(seed)))
+    groups = [group for cluster in assessment.chosen.configuration.clusters for group in cluster.groups]
+    bought = {group.chassis.part.id for group in groups if not group.owned}
+    assert (assessment.unused_server is not None) == (bool(bought) and bought.isdisjoint(own))
