@@ -22,10 +22,10 @@ from wizard.model.labels.names import (
     site_label,
 )
 from wizard.model.labels.pin_table import backup_values, hardware_values, main_nodes
-from wizard.model.parts.catalogue import Cpu, Drive, Gpu, Part, Platform, Switch
+from wizard.model.parts.catalogue import OPTION_TYPES, Cpu, Drive, Gpu, Part, Platform, Switch
 from wizard.model.parts.configuration import ClusterConfiguration
 from wizard.model.parts.erasure import NO_ERASURE
-from wizard.model.parts.node_group import is_quoted, total_count
+from wizard.model.parts.node_group import Component, NodeGroup, is_quoted, total_count
 from wizard.model.results.design import Design
 from wizard.model.values.text import Text
 from wizard.model.values.units import TB
@@ -118,11 +118,20 @@ def explain_locked_rows(design: Design | None, scope: PinScope = WHOLE_PROJECT) 
     nodes = main_nodes(cluster)
     if nodes.owned:
         return Text("These are the existing servers. Add a node here, or edit them in Current setup.")
-    if any(group.owned for group in cluster.groups):
+    existing = [group for group in cluster.groups if group.owned]
+    if any(bought_parts(group) for group in existing):
+        return Text("The fields describe the added nodes. Choose another extension in Current setup.")
+    if existing:
         return Text("The rows describe the added nodes. The existing servers stay as they are.")
     if is_quoted(nodes):
         return Text("This is a configured server. You can add nodes, memory and drives.")
     return None
+
+
+def bought_parts(group: NodeGroup) -> list[Component[Part]]:
+    """Return the new hardware in each of a group's machines."""
+    new = (component for component in group.components() if not component.owned)
+    return [component for component in new if isinstance(component.part, OPTION_TYPES)]
 
 
 def row_reasons(required: Mapping[str, Text]) -> dict[str, Text]:

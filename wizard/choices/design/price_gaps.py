@@ -10,10 +10,13 @@ from typing import NamedTuple
 
 from wizard.choices.configurator.keeping import keeping_design
 from wizard.engine.search.missing_parts import describe_requirement
+from wizard.engine.search.vendor_parts import find_unpriced_parts
 from wizard.flow.offers import make_offer
+from wizard.model.inputs.answers import with_answer
 from wizard.model.inputs.project import Project
 from wizard.model.inputs.revisions import revision_with_kept_hardware
 from wizard.model.labels.names import BILL_GROUP_LABELS, join_texts
+from wizard.model.parts.catalogue import Catalogue
 from wizard.model.results.assessment import Assessment
 from wizard.model.results.change_pricing import SizeFunction
 from wizard.model.results.design import Design
@@ -41,6 +44,13 @@ class PriceGap:
         """Return the project that records that the vendor will not offer these parts."""
         declined = dict.fromkeys((*project.offer.declined_parts, *self.parts))
         return change_terms(project, declined_parts=tuple(declined))
+
+    def with_only_own_parts(self, project: Project, catalogue: Catalogue) -> Project:
+        """Return the project that declines these parts, and in which no other example competes with own ones."""
+        declined = self.declined_in(project)
+        if catalogue.indicative or find_unpriced_parts(project, catalogue, self.cheaper.priced_on).has_range:
+            return declined
+        return with_answer(declined, "preferences.only_own_parts", True)
 
     def applied_to(self, project: Project) -> Project:
         """Return the project that keeps the cheaper hardware, so that its prices can be typed."""

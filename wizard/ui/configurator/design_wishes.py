@@ -1,4 +1,4 @@
-"""The requirements for a new array and for the network, which stand among the hardware rows of every site."""
+"""The requirements for a new array, own parts and the network, which stand among the hardware rows of every site."""
 
 from __future__ import annotations
 
@@ -31,7 +31,9 @@ class DesignWishes:
         self._array_label = create_label(tr("New array"), "quiet")
         self._array = create_field(session, "preferences.array").without_label()
         self._ticks = [CheckField(session, path, label).without_label() for path, label in _TICKS.items()]
-        for field in (self._array, *self._ticks):
+        own_parts = "preferences.only_own_parts"
+        self.only_own_parts = CheckField(session, own_parts, FIELDS[own_parts].label).without_label()
+        for field in (self._array, self.only_own_parts, *self._ticks):
             hint = f"{localise(FIELDS[field.path].hint)} {tr('This applies to the whole project.')}"
             field.setToolTip(escape_tooltip(hint))
         self._clusters = ClusterSwitches(session)
@@ -42,6 +44,7 @@ class DesignWishes:
             line = grid.rowCount()
             grid.addWidget(self._array_label, line, 0)
             grid.addWidget(self._array, line, 2)
+            grid.addWidget(self.only_own_parts, grid.rowCount(), 0, 1, 3)
         elif part == "switches":
             for widget in (*self._ticks, self._clusters):
                 grid.addWidget(widget, grid.rowCount(), 0, 1, 3)
@@ -52,9 +55,11 @@ class DesignWishes:
         # Without VMs, only the user's choice of a topology can call for an array.
         has_vms = bool(self._array.session.project.workload.groups)
         may_need_array = has_vms or design is None or design.storage_system is not None
-        for field in (self._array, *self._ticks, *self._clusters.fields.values()):
+        has_own_prices = not self._array.session.services.sizer().catalogue.indicative
+        is_of_use = {self._array.path: may_need_array, self.only_own_parts.path: has_own_prices}
+        for field in (self._array, self.only_own_parts, *self._ticks, *self._clusters.fields.values()):
             field.refresh()
-            applies = shows_all and (may_need_array or field is not self._array)
+            applies = shows_all and is_of_use.get(field.path, True)
             field.setVisible(applies or field.is_set() or field.hasFocus())
         self._array_label.setVisible(not self._array.isHidden())
         self._clusters.setVisible(any(not field.isHidden() for field in self._clusters.fields.values()))
