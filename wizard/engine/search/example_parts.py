@@ -50,7 +50,7 @@ def part_preference(project: Project, catalogue: Catalogue, rules: Rulebook, on:
             if name in _AVOIDABLE_LISTS:
                 last_resorts.update(part.id for part in lacking)
             continue
-        factor = _handicap(catalogue.price_levels.get(name, Decimal(1)), own, project.offer, rules)
+        factor = _handicap(catalogue.price_levels.get(name), own, project.offer, rules)
         for part in _with_own_rival(lacking, own):
             handicaps.add((part.id, factor))
             is_superseded = catalogue.is_listed_by_vendor(part)
@@ -78,8 +78,11 @@ def _yields_to_own_server(part: Part, own: Sequence[Part]) -> bool:
     return any(isinstance(server, Platform) and server.is_node for server in own)
 
 
-def _handicap(level: Decimal, own: Sequence[Part], terms: OfferTerms, rules: Rulebook) -> Fraction:
+def _handicap(level: Decimal | None, own: Sequence[Part], terms: OfferTerms, rules: Rulebook) -> Fraction:
     """Return the factor on the example prices of a list: the vendor's price level in this offer, plus the margin."""
+    with_margin = 1 + rules("choice.own_part_margin")
+    if level is None:  # no own part has a bundled class to compare it with
+        return with_margin
     # The offer's markup raises all own prices of a list alike, so one of them shows by how much.
     prices = (part.price for part in own if part.price.is_in_range and part.price.net)
     markup = Fraction(1)
@@ -88,4 +91,4 @@ def _handicap(level: Decimal, own: Sequence[Part], terms: OfferTerms, rules: Rul
         markup = Fraction(selling.unit_net or price.net) / Fraction(price.net)
     # The offer shows an example at its full price, so a low level must not make it look cheaper.
     offered_level = max(Fraction(1), Fraction(level) * markup)
-    return offered_level * (1 + rules("choice.own_part_margin"))
+    return offered_level * with_margin
