@@ -101,6 +101,7 @@ _CUSTOM_ITEM_FIELDS: Final = (
     "quantity",
     "per",
     "unit",
+    "follows",
     "accessory",
     "services",
 )

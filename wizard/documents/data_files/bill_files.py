@@ -15,6 +15,7 @@ from operator import attrgetter
 from typing import Any
 
 from wizard.documents.offer.commercial.bill import article_texts, default_group_title
+from wizard.documents.offer.shown_offer import without_empty_items
 from wizard.documents.offer.source import DocumentSource
 from wizard.documents.package_price import apply_package_price
 from wizard.documents.wording.formatting import MAX_NAME_LENGTH, Formatter, truncate_line
@@ -131,7 +132,9 @@ def bill_schema() -> dict[str, Any]:
 def bill_source(offer: Offer, language: Language) -> DocumentSource:
     """Return the document source for a file without drawings."""
     return DocumentSource(
-        apply_package_price(offer), Formatter(language, offer.currency), lambda text, size, weight: 0.0
+        apply_package_price(without_empty_items(offer)),
+        Formatter(language, offer.currency),
+        lambda text, size, weight: 0.0,
     )
 
 

@@ -172,6 +172,7 @@ def _export_line(source: DocumentSource, line: OfferLine) -> _ExportLine:
         render(line.text),
         location,
         term,
+        "" if line.quantity_rule is None else render(line.quantity_rule),
         line.note,
         *part_number_texts(source, line),
         *article_texts(source, line),

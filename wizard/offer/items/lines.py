@@ -32,6 +32,7 @@ from wizard.model.sales.priced_servers import (
     price_servers,
     with_server_price,
 )
+from wizard.model.sales.quantity_rules import describe_rule
 from wizard.model.sales.selling_price import (
     NO_EDIT,
     InheritedAmounts,
@@ -578,7 +579,8 @@ def _price_custom_line(position: OwnPosition, pricing: PricingContext) -> Priced
         unit_net=unit_net,
         net=to_cents(quantity * unit_net),
         vat_percent=_vat_rate(position, pricing, position.group),
-        because=Text("{nothing}", nothing=""),
+        because=Text("{nothing}", nothing="") if position.follows is None else describe_rule(position.follows),
+        follows_design=position.follows is not None,
         note=position.note,
         list_net=price.before_net,
         discount_percent=price.discount_percent,

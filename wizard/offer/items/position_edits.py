@@ -268,6 +268,8 @@ def _sized_quantity(line: OfferLine, edit: SizedEdit) -> int | None:
 def _change_custom_position(project: Project, id: str, changes: dict[str, Any]) -> Project:
     if "id" in changes:
         raise InputFault(Text("offer.positions: an ID cannot be changed"))
+    if "quantity" in changes:
+        changes = {"follows": None, **changes}  # A typed quantity is fixed.
     positions = [
         _apply_changes(position, changes, f"offer.positions.{id}") if position.id == id else position
         for position in project.offer.positions

@@ -21,6 +21,7 @@ from wizard.model.parts.configuration import BackupConfiguration, ClusterConfigu
 from wizard.model.parts.node_group import NodeGroup
 from wizard.model.results.site_facts import Guests
 from wizard.model.sales.offer import Offer, OfferLine
+from wizard.model.sales.quantity_rules import with_current_quantities
 from wizard.model.values.money import ZERO, to_cents
 from wizard.model.values.rulebook import Rulebook
 from wizard.model.values.text import Language
@@ -371,6 +372,11 @@ def without_proposed_services(project: Project) -> Project:
 
 
 def with_current_services(project: Project, hardware: Configuration) -> Project:
+    """Return the project whose custom items fit this hardware: proposed services, and quantities that follow it."""
+    return with_current_quantities(_with_current_days(project, hardware), hardware)
+
+
+def _with_current_days(project: Project, hardware: Configuration) -> Project:
     """Return the project with the days of its proposed services estimated anew; days that the user typed stay.
 
     A service that is no longer needed goes. None is added, because the user may have deleted it.
