@@ -196,3 +196,27 @@ def test_the_price_level_is_stored_renewed_and_derived_if_missing(tmp_path):
     path.write_text(json.dumps(stored), encoding="utf-8")
     assert catalogue_of(path).price_levels == {"memory": Decimal("2.4")}
     assert sizer_listing(("ram-rdimm-32",), "1.2", "CHF").catalogue.price_levels == {"memory": Decimal("1.2")}
+
+
+def test_example_parts_that_were_accepted_are_open_to_every_standard():
+    gap = PriceGap(Text("Saving"), Decimal(1), sized(EIGHT_VMS), ("sw-s5224f",))
+    accepted = gap.applied_to(EIGHT_VMS)
+    assert "sw-s5224f" not in preference(RANGE, project=accepted).last_resorts
+    only_own = with_answers(accepted, {"preferences.only_own_parts": True})
+    assert "sw-s5224f" in preference(RANGE, project=only_own).last_resorts
+
+
+@pytest.mark.slow
+def test_a_manufacturers_server_that_is_no_node_is_named_as_such():
+    backup_only = next(server for server in BUNDLED.platforms if not server.is_node and server.is_made_by("Dell"))
+    project = with_answers(EIGHT_VMS, {"preferences.vendor": "Dell"})
+    assessment = sized(project, sizer_listing(("sr655-v3", backup_only.id)))
+    assert "servers from Dell only as backup servers" in str(assessment.unused_server)
+
+
+def test_an_offer_does_not_call_the_sellers_subscription_price_a_list_price():
+    usual = Deal(EIGHT_VMS).offer
+    assert "Subscriptions are at" in str(usual.example_price_note)
+    subscription = next(line.part for line in usual.lines if line.part.startswith("pve-"))
+    offer = Deal(EIGHT_VMS, sizer_listing((subscription,), "1.16")).offer
+    assert "Some subscriptions are at" in str(offer.example_price_note)

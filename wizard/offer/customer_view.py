@@ -52,6 +52,7 @@ _VENDOR_POLICY_FIELDS: dict[str, object] = {
     "margin_floor_percent": None,
     "margin_reason": "",
     "validity_reason": "",
+    "accepted_parts": (),
     "declined_parts": (),
     "introduction": None,
     "revision_reason": None,

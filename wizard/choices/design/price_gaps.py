@@ -53,7 +53,12 @@ class PriceGap:
         return with_answer(declined, "preferences.only_own_parts", True)
 
     def applied_to(self, project: Project) -> Project:
-        """Return the project that keeps the cheaper hardware, so that its prices can be typed."""
+        """Return the project that keeps the cheaper hardware, so that its prices can be typed.
+
+        Other designs may use these parts too, or Economy would cost more than the design that has them.
+        """
+        accepted = dict.fromkeys((*project.offer.accepted_parts, *self.parts))
+        project = change_terms(project, accepted_parts=tuple(accepted))
         return keeping_design(without_stored_hardware(project), self.cheaper)
 
 

@@ -45,6 +45,8 @@ def _reason_in_answers(project: Project, own: Sequence[Platform], catalogue: Cat
     if pins.platform is not None:
         return Text("the project specifies another server")
     if pins.vendor is not None and not any(server.is_made_by(pins.vendor) for server in nodes):
+        if any(server.is_made_by(pins.vendor) for server in own):
+            return Text("your catalogue has the servers from {maker} only as backup servers", maker=pins.vendor)
         return Text("the project specifies {maker} as the manufacturer", maker=pins.vendor)
     families = {family for server in nodes for family in server.cpu_families}
     cpus = [cpu for cpu in catalogue.cpus if cpu.family in families]

@@ -56,6 +56,10 @@ def part_preference(project: Project, catalogue: Catalogue, rules: Rulebook, on:
             is_superseded = catalogue.is_listed_by_vendor(part)
             if is_superseded or _yields_to_own_server(part, own) or (own_come_first and name != "platforms"):
                 last_resorts.add(part.id)
+    if not project.preferences.only_own_parts:
+        accepted = set(project.offer.accepted_parts)
+        last_resorts -= accepted
+        handicaps = {(part_id, factor) for part_id, factor in handicaps if part_id not in accepted}
     return PartPreference(frozenset(last_resorts), frozenset(handicaps))
 
 

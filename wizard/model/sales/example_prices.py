@@ -24,6 +24,8 @@ class ExampleItems(NamedTuple):
     subscriptions: Sequence[tuple[date, Decimal]]
     has_example_rate: bool = False
     """Whether services are sold at our example day rate."""
+    has_own_subscriptions: bool = False
+    """Whether other subscriptions have the vendor's prices."""
 
     @property
     def is_mixed(self) -> bool:
@@ -52,7 +54,10 @@ def describe_example_prices(items: ExampleItems, mark: str = "") -> Text | None:
     elif items.has_example_rate:
         sentences.append(Text("Services are at an indicative day rate."))
     if items.subscriptions:
-        sentences.append(Text("Subscriptions are at {day:month} list prices.", day=_main_month(items.subscriptions)))
+        text = Text("Subscriptions are at {day:month} list prices.")
+        if items.has_own_subscriptions:
+            text = Text("Some subscriptions are at {day:month} list prices.")
+        sentences.append(text.filled(day=_main_month(items.subscriptions)))
     return join_texts(sentences, " ") if sentences else None
 
 

@@ -67,7 +67,10 @@ def _with_sums(heading: HeadingRow, lines: Sequence[OfferLine]) -> HeadingRow:
 
 def _describe_block(block: BillBlock, offer: Offer) -> Text | None:
     if block.heading == "subscriptions" and (prices := bundled_subscription_prices(offer)):
-        return Text("list prices, {day:month}", day=min(price.date for price in prices))
+        text = Text("list prices, {day:month}")
+        if offer.example_items.has_own_subscriptions:
+            text = Text("partly list prices, {day:month}")
+        return text.filled(day=min(price.date for price in prices))
     if block.heading == "services" and proposed_day_rate(offer.project) is not None:
         return Text("check our estimate of the days")
     return None
