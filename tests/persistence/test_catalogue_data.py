@@ -58,6 +58,7 @@ def test_enough_parts_of_every_group(catalogue: Catalogue) -> None:
         "portable_drives": 1,
         "ups": 4,
         "accessories": 0,
+        "licences": 0,
     }
     counts = {name: len(parts) for name, parts in part_groups(catalogue).items()}
     assert counts.keys() == minimums.keys()

@@ -177,6 +177,7 @@ _LABELS: Final[Mapping[str, Text]] = {
     "overhead": Text("Memory overhead of the VMs"),
     "owned": Text("Already owned"),
     "pack": Text("Cores per licence pack"),
+    "node_packs": Text("Licence packs for all cores"),
     "parts": Text("Memory, drives and cards"),
     "peak": Text("Peak factor"),
     "per_card": Text("GPUs on the card"),

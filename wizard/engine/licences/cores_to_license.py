@@ -15,6 +15,7 @@ from wizard.engine.calculation.formula import BoundFormula, Formula
 from wizard.engine.requirements.context import Context
 from wizard.engine.requirements.guests import LicensedGuests
 from wizard.model.inputs.licences import Software
+from wizard.model.parts.catalogue import Catalogue, Licence
 from wizard.model.parts.node_group import NodeGroup
 from wizard.model.parts.servers import ASSUMED_SOCKETS
 from wizard.model.results.conversion import rule_price
@@ -30,6 +31,12 @@ class Edition(NamedTuple):
     name: str
     price_rule: str
     pack_rule: str
+    counts_packs: bool = False
+
+    @property
+    def in_packs(self) -> Edition:
+        """The same edition, counted in the vendor's packs instead of cores. No such pack is split between nodes."""
+        return self._replace(key=f"{self.key}_packs", counts_packs=True)
 
 
 WINDOWS_STANDARD = Edition(
@@ -77,6 +84,9 @@ _SPREAD_FORMULA = Formula(f"nodes * ceil(ceil(guests / survivors) / per_set) * m
 SQL_HOST_FORMULA = Formula(f"nodes * {_SOCKET_CORES_TERM}")
 PER_VM_FORMULA = Formula("guests * ceil(max(least, vcpus) / pack) * pack")
 PACKS_FORMULA = Formula("ceil(max(0, sum(cores) - owned) / pack)")
+_NODE_PACKS_FORMULA = Formula("nodes * ceil(cores / pack)")
+_UNOWNED_PACKS_FORMULA = Formula("ceil(sum(node_packs) * max(0, sum(cores) - owned) / sum(cores))")
+"""Owned cores lower the packs by their share of all cores. Deducting them from the full packs would buy too many."""
 _WINDOWS_HOST_RULES: Mapping[str, str] = {
     "host_least": "windows.host_cores",
     "socket_least": "windows.socket_cores",
@@ -99,7 +109,7 @@ class Hosts(NamedTuple):
 
 
 ClusterCores = Mapping[Edition, int]
-"""The cores that one cluster needs of each edition that it can choose."""
+"""The cores that one cluster needs of each edition that it can choose; under ``in_packs``, the vendor's packs."""
 RequiredCores = dict[Edition, list[int]]
 """The cores to license of each chosen edition: per cluster, or per VM size."""
 
@@ -110,6 +120,9 @@ class Purchase(NamedTuple):
     edition: Edition
     packs: BoundFormula
     assured_packs: BoundFormula | None
+    """In packs of the rulebook's size, since Software Assurance is always an estimate."""
+    part: Licence | None = None
+    """The vendor's pack; None for one of the rulebook's size and price."""
 
 
 class _PackCents(NamedTuple):
@@ -140,6 +153,7 @@ class LicenceCalculator:
             windows_host_editions = WINDOWS_METHODS["per-host"]
         self.host_editions = windows_host_editions + self.sql_host_editions
         """The editions that make the cost depend on the nodes' cores."""
+        self._own_parts = own_licences(context.catalogue)
         self._vm_cores: RequiredCores = {}
         for edition in (*self.sql_vm_editions, WINDOWS_PER_VM):
             self._vm_cores[edition] = [amount.value(self._rules) for amount in self.vm_formulas(edition)]
@@ -171,6 +185,20 @@ class LicenceCalculator:
             formula = _SPREAD_FORMULA
         return BoundFormula(formula, given, per_set="windows.guests_per_set", **_WINDOWS_HOST_RULES)
 
+    def has_own_part(self, edition: Edition) -> bool:
+        """Return whether the vendor's pack takes the place of an edition's example."""
+        return edition in self._own_parts
+
+    def host_packs_formula(self, edition: Edition, hosts: Hosts, survivors: int) -> BoundFormula:
+        """Return the vendor's packs for some nodes of a cluster, rounded up for each node."""
+        node_cores = self.host_formula(edition, hosts._replace(nodes=1), survivors).value(self._rules)
+        given = {
+            "nodes": (hosts.nodes, "nodes"),
+            "cores": (node_cores, "cores"),
+            "pack": (self._own_parts[edition].cores, "cores"),
+        }
+        return BoundFormula(_NODE_PACKS_FORMULA, given)
+
     def vm_formulas(self, edition: Edition) -> list[BoundFormula]:
         """Return the cores to license per VM, for each number of vCPUs."""
         return per_vm_formulas(edition, self._guests)
@@ -187,6 +215,13 @@ class LicenceCalculator:
             if not unassured and not assured:
                 continue
             owned = self.owned_cores(edition)
+            if self.has_own_part(edition) and edition in required:
+                yield self._own_purchase(edition, required)
+                if edition is not WINDOWS_STANDARD or not assured:
+                    continue
+                # Windows per VM needs volume licences with Software Assurance, so it remains an estimate.
+                owned = max(0, owned - sum(unassured))
+                unassured = []
             packs = _packs_formula(edition, [*unassured, *assured], owned)
             if not assured:
                 assured_packs = None
@@ -197,8 +232,20 @@ class LicenceCalculator:
                 assured_packs = _packs_formula(edition, assured, owned_left)
             yield Purchase(edition, packs, assured_packs)
 
+    def _own_purchase(self, edition: Edition, required: RequiredCores) -> Purchase:
+        part = self._own_parts[edition]
+        cores = required[edition]
+        owned = self.owned_cores(edition)
+        given = {"cores": (list(cores), "cores"), "owned": (owned, "cores")}
+        if node_packs := required.get(edition.in_packs):
+            packs = BoundFormula(_UNOWNED_PACKS_FORMULA, {"node_packs": (list(node_packs), ""), **given})
+        else:
+            packs = BoundFormula(PACKS_FORMULA, {**given, "pack": (part.cores, "cores")})
+        assured_packs = None if edition.software == "windows-server" else _packs_formula(edition, cores, owned)
+        return Purchase(edition, packs, assured_packs, part)
+
     def pack_prices(self, edition: Edition) -> tuple[Decimal, Decimal]:
-        """Return the price of one pack, and that of its Software Assurance per year."""
+        """Return the example price of one pack, and that of its Software Assurance per year."""
         price = Fraction(rule_price(self._rules[edition.price_rule], self._catalogue).net)
         return to_cents(price), to_cents(price * self._rules("licence.assurance_share"))
 
@@ -211,7 +258,9 @@ class LicenceCalculator:
         required = self.windows_cores(clusters, self._answers.licences.windows)
         required |= {edition: self._vm_cores[edition] for edition in self.sql_vm_editions}
         for edition in self.sql_host_editions:
-            required[edition] = [cores[edition] for cores in clusters if edition in cores]
+            licensed = [cores for cores in clusters if edition in cores]
+            required[edition] = []
+            required |= _by_edition([edition] * len(licensed), licensed)
         return required
 
     def windows_cores(self, clusters: Sequence[ClusterCores], method: str) -> RequiredCores:
@@ -239,16 +288,23 @@ class LicenceCalculator:
         standard = self._pack_cents[WINDOWS_STANDARD]
         per_pack[WINDOWS_PER_VM] = standard.licence + standard.assurance
 
+        def cents_of(edition: Edition, cores: ClusterCores) -> Fraction:
+            if edition.in_packs in cores:
+                return Fraction(cores[edition.in_packs] * self._own_parts[edition].cents)
+            return Fraction(cores[edition] * per_pack[edition], self._rules.whole(edition.pack_rule))
+
         def cheapest_edition(cores: ClusterCores) -> Edition:
-            return min(editions, key=lambda edition: cores[edition] * per_pack[edition])
+            return min(editions, key=lambda edition: cents_of(edition, cores))
 
         return _by_edition([cheapest_edition(cores) for cores in clusters], clusters)
 
     def cents(self, required: RequiredCores) -> int:
         """Return the cost of the licences to buy, with Software Assurance over the offer's years [cents]."""
         total = 0
-        for edition, packs, assured_packs in self.purchases(required):
+        for edition, packs, assured_packs, part in self.purchases(required):
             licence, assurance = self._pack_cents[edition]
+            if part is not None:
+                licence = part.cents
             total += packs.value(self._rules) * licence
             if assured_packs is not None:
                 total += assured_packs.value(self._rules) * assurance
@@ -261,9 +317,22 @@ class LicenceCalculator:
             cores = {}
             for edition in self.host_editions:
                 cores[edition] = sum(self.host_formula(edition, nodes, survivors).value(self._rules) for nodes in hosts)
+                if self.has_own_part(edition):
+                    packs = (self.host_packs_formula(edition, nodes, survivors) for nodes in hosts)
+                    cores[edition.in_packs] = sum(amount.value(self._rules) for amount in packs)
             cores[WINDOWS_PER_VM] = sum(self._vm_cores[WINDOWS_PER_VM])
             self._cluster_cents[key] = self.cents(self.required_cores([cores]))
         return self._cluster_cents[key]
+
+
+def own_licences(catalogue: Catalogue) -> dict[Edition, Licence]:
+    """Return the vendor's pack of each edition that has one: the cheapest per core, and then the smallest."""
+    own = {}
+    for edition in EDITIONS:
+        parts = [part for part in catalogue.licences if part.available and part.edition == edition.key]
+        if parts:
+            own[edition] = min(parts, key=lambda part: (Fraction(part.cents, part.cores), part.cores, part.id))
+    return own
 
 
 def _cores_by_assurance(edition: Edition, required: RequiredCores) -> tuple[list[int], list[int]]:
@@ -285,6 +354,8 @@ def _by_edition(editions: Iterable[Edition], clusters: Iterable[ClusterCores]) -
     required: RequiredCores = {}
     for edition, cores in zip(editions, clusters, strict=True):
         required.setdefault(edition, []).append(cores[edition])
+        if edition.in_packs in cores:
+            required.setdefault(edition.in_packs, []).append(cores[edition.in_packs])
     return required
 
 

@@ -27,11 +27,13 @@ LICENCE_FINDING_RULES = (WINDOWS_RULE, SQL_RULE)
 
 def check_licences(required: RequiredCores, calculator: LicenceCalculator, context: Context) -> Iterator[Finding]:
     """Yield the count of each edition and its conditions."""
-    for edition, _, assured_packs in calculator.purchases(required):
+    # Standard is bought twice if the hosts get the vendor's packs, and other clusters license it per VM.
+    purchases = {purchase.edition: purchase for purchase in calculator.purchases(required)}
+    for edition, purchase in purchases.items():
         name = Text("{edition} with Software Assurance", edition=edition.name)
         # Standard that is licensed per host needs no assurance, even if other clusters license it per VM.
         has_standard_hosts = edition is WINDOWS_STANDARD and edition in required
-        is_assured = assured_packs is not None and not has_standard_hosts
+        is_assured = purchase.assured_packs is not None and not has_standard_hosts
         text = Text(
             "{edition} for the current VMs: {cores}. {caveat}",
             caveat=LICENCE_CAVEAT,

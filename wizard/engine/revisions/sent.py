@@ -32,7 +32,7 @@ from wizard.engine.revisions.positions import (
     sold_parts,
     with_backup_from_positions,
 )
-from wizard.engine.revisions.sent_licences import with_count_warning, with_sent_licensing
+from wizard.engine.revisions.sent_licences import with_count_warning, with_sent_licensing, with_sent_packs
 from wizard.model.inputs.offer_terms import KEPT_HEADING, LICENCE_HEADING, SentPosition
 from wizard.model.inputs.project import Project, Revision
 from wizard.model.inputs.revisions import is_unchanged_since_sent
@@ -98,16 +98,19 @@ def with_sent_hardware(
         if is_unchanged and predates_locations(revision) and configuration.syncs_backups:
             # Those releases assumed no off-site copy, so the link was sized for the standby VMs alone.
             context = replace(context, answers=replace(context.answers, assumes_backup_copy=False))
-        if (licensed := with_sent_licensing(context, project, is_unchanged=is_unchanged)) is not context:
+        takes_products = revision.mode == "indication" and not is_unchanged and revision.unedited_configuration is None
+        with_packs = context if takes_products else with_sent_packs(context, revision, is_unchanged=is_unchanged)
+        if (licensed := with_sent_licensing(with_packs, project, is_unchanged=is_unchanged)) is not context:
             context = licensed
             proposals = []
         if revision.ups:
             context = replace(context, sold_ups=revision.ups)
             proposals = []
         unedited = revision.unedited_configuration or configuration
-        if revision.mode == "indication" and not is_unchanged and revision.unedited_configuration is None:
+        if takes_products:
             unedited = with_products(configuration, context)
-            has_products = unedited != configuration or bool(context.catalogue.accessories)
+            has_own_licences = bool(context.demand.licensed and context.catalogue.licences)
+            has_products = unedited != configuration or bool(context.catalogue.accessories) or has_own_licences
         proposed = (design for design in proposals if design.configuration == unedited)
         design = next(proposed, None) or prices.reprice_design(evaluate(unedited, context))
         result = revision.configuration if revision.unedited_configuration and is_sold_alike else None

@@ -7,7 +7,7 @@ from dataclasses import replace
 from wizard.engine.evaluation.checks import sort_by_severity
 from wizard.engine.licences.cores_to_license import WINDOWS_METHODS, WINDOWS_STANDARD
 from wizard.engine.licences.findings import WINDOWS_RULE
-from wizard.engine.licences.items import ASSURANCE_SUFFIX, part_id
+from wizard.engine.licences.items import ASSURANCE_SUFFIX, billed_id, part_id
 from wizard.engine.requirements.context import Context
 from wizard.engine.revisions.earlier_rules import predates_locations
 from wizard.engine.revisions.positions import sold_parts
@@ -16,7 +16,8 @@ from wizard.model.inputs.project import Project, Revision
 from wizard.model.results.design import Design
 from wizard.model.values.text import Text
 
-_HOST_PARTS = frozenset(map(part_id, WINDOWS_METHODS["per-host"]))
+_WINDOWS_PARTS = tuple(map(part_id, WINDOWS_METHODS["per-host"]))
+"""The beginnings of the ids of all packs of Windows Server, and of their Software Assurance."""
 _PACKS = part_id(WINDOWS_STANDARD)
 _ASSURANCE = part_id(WINDOWS_STANDARD) + ASSURANCE_SUFFIX
 
@@ -50,6 +51,18 @@ def with_sent_licensing(context: Context, project: Project, *, is_unchanged: boo
     return replace(context, answers=replace(answers, licences=licences, spreads_windows_vms=is_earlier))
 
 
+def with_sent_packs(context: Context, revision: Revision, *, is_unchanged: bool) -> Context:
+    """Return a context without the vendor's licences that would replace those of a revision; the same if none would."""
+    sold = {part for heading, part, _ in sold_parts(revision) if heading == LICENCE_HEADING}
+    predates_own_licences = not revision.result
+    if not sold and not (is_unchanged and predates_own_licences):
+        return context
+    licences = tuple(licence for licence in context.catalogue.licences if billed_id(licence) in sold)
+    if licences == context.catalogue.licences:
+        return context
+    return replace(context, catalogue=context.catalogue.model_copy(update={"licences": licences}))
+
+
 def with_count_warning(design: Design, context: Context) -> Design:
     """Return a design with a warning if its licences suffice only for evenly spread VMs."""
     if not context.answers.spreads_windows_vms or context.answers.licences.windows != "per-host":
@@ -75,5 +88,5 @@ def _windows_items(revision: Revision) -> dict[str, int]:
     return {
         part: quantity
         for heading, part, quantity in sold_parts(revision)
-        if heading == LICENCE_HEADING and (part in _HOST_PARTS or part == _ASSURANCE)
+        if heading == LICENCE_HEADING and part.startswith(_WINDOWS_PARTS)
     }

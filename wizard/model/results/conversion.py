@@ -103,7 +103,7 @@ def _describe_cause(line: BillLine) -> Text:
         return Text("the parts with example prices")
     if line.is_estimate:
         return Text("the estimates for server accessories and warranty")
-    if line.group == LICENCE_HEADING:
+    if line.group == LICENCE_HEADING and line.price_indicative:
         return Text("the default prices of Microsoft licences")
     if line.group == "subscriptions" and not is_gpu_licence(line.part):
         return Text("the Proxmox subscriptions")

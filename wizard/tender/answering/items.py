@@ -101,7 +101,10 @@ def _item_facts(offer: Offer, lines: Sequence[OfferLine]) -> Iterator[Proof]:
             days = Amount("count", sum(Fraction(line.quantity) for line in work))
             yield _line_fact(service, work, days if all(line.unit == "day" for line in work) else None)
     if licences := [line for line in lines if line.group == LICENCE_HEADING]:
-        kinds = {kind for line in licences for kind in (line.part, line.part.partition("-")[0])}
+        kinds = set()
+        for line in licences:
+            words = line.part.split("-")  # The id of a licence begins with its product and its edition.
+            kinds |= {words[0], "-".join(words[:2])}
         yield _line_fact("licences", licences, kinds=kinds)
 
 

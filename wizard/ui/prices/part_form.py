@@ -41,6 +41,7 @@ _WITHOUT_POWER_FIELDS: Final = (
     "tape_media",
     "hosted_backups",
     "battery_packs",
+    "licences",
     "accessories",
 )
 _ACCESSORY_FIELDS: Final = {
