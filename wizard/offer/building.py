@@ -38,6 +38,7 @@ from wizard.offer.checks.send_checks import (
     check_customer_prices,
     check_edits_against_sizing,
     check_subscription_costs,
+    check_unbilled_costs,
     check_unknown_costs,
     check_vendor_and_terms,
     redact_cost_blockers,
@@ -195,11 +196,13 @@ def checked_offer(
 
     internal_remarks = (
         *_about("costs", check_costs(terms, lines, costing, validity)),
+        *_about("costs", check_unbilled_costs(offer.sized)),
         *check_unknown_costs(costing),
         *_about("costs", check_subscription_costs(offer)),
         *_about("costs", check_omitted_comparisons(assessment, offer.sized)),
     )
     at_cost = any(priced.at_cost and priced.line.priced for priced in lines)
+    at_cost |= any(line.at_cost for line in offer.sized.unbilled_lines)
     missing_prices = assessment.missing_prices if offer.indicative else None
     notes = (note, describe_damaged_result(project), missing_prices)
     public_remarks = (

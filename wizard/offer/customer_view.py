@@ -339,7 +339,9 @@ def _without_own_designs(exploration: Exploration) -> Exploration:
 
 
 def _has_at_cost_lines(sized: Design | Extension) -> bool:
-    return any(line.at_cost for line in sized.bill)
+    design = sized if isinstance(sized, Design) else sized.design
+    lines = sized.bill if design is None else design.shown_lines
+    return any(line.at_cost for line in lines)
 
 
 def _customer_existing(existing: ExistingAssessment, solution: Solution) -> ExistingAssessment:
@@ -428,4 +430,5 @@ def _customer_bill_line(line: BillLine) -> BillLine:
 
 def _customer_design(design: Design) -> Design:
     sites = tuple(replace(site, design=_customer_design(site.design)) for site in design.per_site)
+    design = design.with_each_unbilled_line(_customer_bill_line)
     return replace(design, bill=tuple(map(_customer_bill_line, design.bill)), per_site=sites)

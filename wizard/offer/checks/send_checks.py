@@ -9,6 +9,7 @@ from wizard.assets import AssetKind, asset_folder
 from wizard.model.inputs.offer_terms import OfferTerms, SizedEdit
 from wizard.model.labels.names import join_texts
 from wizard.model.results.bill import BillLine
+from wizard.model.results.design import Design
 from wizard.model.results.line_keys import SPARES_SUFFIX, base_key, line_keys, share_key, without_server_number
 from wizard.model.sales.offer import Costing, LineCost, Offer, Remark, RemarkKind, RemarkLevel
 from wizard.model.sales.priced_servers import PriceOrigin
@@ -284,6 +285,16 @@ def check_costs(
                 priced.line.key,
             )
     yield from _check_margins(terms, costs, {priced.line.position: priced for priced in lines})
+
+
+def check_unbilled_costs(design: Design) -> Iterator[Remark]:
+    """Yield a blocker for each licence whose purchase price the offer would state beside its items."""
+    text = Text(
+        "{item}: only the purchase price is known, and the offer estimates the licences with it. Enter a markup or a "
+        "margin for the whole offer, or a selling price in the catalogue."
+    )
+    for name in dict.fromkeys(line.text for line in design.unbilled_lines if line.at_cost):
+        yield Remark("blocker", text.filled(item=name))
 
 
 def check_subscription_costs(offer: Offer) -> Iterator[Remark]:
