@@ -16,14 +16,14 @@ from wizard.engine.calculation.formula import BoundFormula, Formula
 from wizard.engine.calculation.ledger import Ledger
 from wizard.engine.requirements.cluster_requests import answers_for, match_requests, plan_clusters
 from wizard.engine.requirements.context import Context
-from wizard.model.parts.catalogue import Ups
+from wizard.model.parts.catalogue import PRODUCT_CLASS_PATTERN, BatteryPack, Ups
 from wizard.model.parts.configuration import Configuration
 from wizard.model.parts.topology import Topology
 from wizard.model.parts.ups import UPS_HEADING, UPS_ON_REQUEST, LocationUps, UpsUnits
 from wizard.model.results.findings import Finding
 from wizard.model.results.location import at_locations
 from wizard.model.values.judgement import Level
-from wizard.model.values.text import Text
+from wizard.model.values.text import ENGLISH, Text
 from wizard.model.values.units import MINUTES_PER_HOUR, ceil_div
 
 _BUILT_IN = "min(at_full_load + (at_half_load - at_full_load) * (rated / load - 1), at_half_load * rated / (2 * load))"
@@ -35,6 +35,7 @@ _MINUTES = Formula("max(minimum, round((on_battery + node_vms / vms_per_minute +
 _KEPT_TYPICAL = Formula("equipment + stated_draw + unknown_sockets * socket_draw")
 _KEPT_MAXIMUM = Formula("equipment + ceil((stated_draw + unknown_sockets * socket_draw) * peak)")
 _PURPOSE = Text("Rating and runtime are estimates")
+_NEUTRAL_PACK = Text("External battery pack for the UPS")
 
 
 @dataclass(frozen=True, slots=True)
@@ -127,14 +128,15 @@ def is_sufficient(units: UpsUnits, need: UpsNeed, context: Context) -> bool:
 
 
 def cheapest_ups(need: UpsNeed, context: Context) -> UpsUnits | None:
-    """Return the cheapest sufficient set with the fewest units; the vendor's own prices come first."""
+    """Return the sufficient set with the fewest units; among those, the vendor's own, and then the cheapest."""
 
-    def rank(units: UpsUnits) -> tuple[bool, int, int, str]:
-        is_own = units.part.price.is_in_range and (units.battery is None or units.battery.price.is_own)
+    def rank(units: UpsUnits) -> tuple[int, bool, bool, int, str]:
+        is_own = units.part.price.is_in_range
+        has_own_packs = is_own and (units.battery is None or units.battery.price.is_own)
         cents = units.part.cents
         if units.battery is not None:
             cents += units.batteries * units.battery.cents
-        return not is_own, units.sharing, cents, units.part.id
+        return units.sharing, not is_own, not has_own_packs, cents, units.part.id
 
     candidates: list[UpsUnits] = []
     for model in context.catalogue.ups:
@@ -191,7 +193,7 @@ def plan_ups(
                 part=chosen.part.specification,
                 count=sets * chosen.sharing,
                 sharing=chosen.sharing,
-                battery=chosen.battery.specification if chosen.battery else None,
+                battery=_battery_specification(chosen),
                 batteries=chosen.batteries,
             )
         plan.by_place[place] = _describe_ups(units, need, context, local)
@@ -199,6 +201,17 @@ def plan_ups(
         findings = _check_location(units, need, kept[place], context)
         plan.findings += (replace(finding, text=local.title(finding.text)) for finding in findings)
     return plan
+
+
+def _battery_specification(units: UpsUnits) -> BatteryPack | None:
+    """Return the pack of some units. Beside a real UPS, an example does not name the product that it is modelled on."""
+    if units.battery is None:
+        return None
+    pack = units.battery.specification
+    is_real_ups = bool(units.part.sold_as) or not units.part.generic
+    if is_real_ups and not pack.sold_as and PRODUCT_CLASS_PATTERN.search(pack.name):
+        return pack.model_copy(update={"name": _NEUTRAL_PACK.render(ENGLISH)})
+    return pack
 
 
 def _vms_per_node(configuration: Configuration, context: Context) -> dict[Place, int]:
