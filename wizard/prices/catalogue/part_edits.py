@@ -18,8 +18,8 @@ from wizard.model.values.text import Language, Text
 from wizard.offer.items.subscription_prices import LIST_VALID_DAYS, discounted, following_prices, list_amount
 from wizard.prices.currencies import has_bundled_price
 from wizard.prices.parts.articles import server_maker_in, with_part_fields
+from wizard.prices.parts.new_parts import sketch_id
 from wizard.prices.parts.part_sketches import PartSketch
-from wizard.prices.parts.products import part_id_from
 from wizard.prices.price_lists.price_list_import import with_part_price
 
 _AMOUNT_FIELDS: Final = ("list_net", "purchase_net", "net")
@@ -235,7 +235,7 @@ def add_part(
     catalogue: Catalogue, sketch: PartSketch, price: Price, on: date, language: Language
 ) -> tuple[Catalogue, str]:
     """Return a catalogue with a new part, and the part's id. The sketch must have no errors."""
-    stem = part_id_from(sketch.values["name"])
+    stem = sketch_id(sketch)
     new_id = next(name for n in count(1) if (name := _copy_id(stem, n)) not in catalogue.parts)
     groups = {
         name: tuple(with_part_price(catalogue, part, None) for part in group)

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from typing import Final
 
+from wizard.engine.licences.cores_to_license import EDITIONS
 from wizard.model.labels.names import join_texts
 from wizard.model.parts.article import ACCESSORY_LABELS
 from wizard.model.parts.catalogue import Gpu, Part, ServerAccessory
@@ -111,6 +112,7 @@ FIELD_LABELS: Final[Mapping[str, Text]] = {
     "ups_ids": Text("IDs of its UPS models"),
     "watt_hours": Text("Added energy in Wh"),
     "most_per_ups": Text("Most packs per UPS"),
+    "edition": Text("Edition"),
 }
 _ASSUMED_LABELS: Final[Mapping[str, Text]] = {
     "mts": Text("speed"),
@@ -118,6 +120,8 @@ _ASSUMED_LABELS: Final[Mapping[str, Text]] = {
     "form": Text("form factor"),
     "bays": Text("drive bays"),
     "watts": Text("output"),
+    "rack_units": Text("height"),
+    **dict.fromkeys(("half_load_minutes", "full_load_minutes"), Text("runtime")),
     "mlag": Text("MLAG"),
     "cpu_families": Text("processor families"),
     "memory_type": Text("memory type"),
@@ -152,7 +156,12 @@ _VALUE_LABELS: Final[Mapping[str, Text]] = {
     "memory": Text("memory limits"),
     "cooling": Text("cooling"),
 }
-_SPELLINGS: Final = {"nvme": "NVMe", "pcie": "PCIe", "iscsi": "iSCSI"}
+_SPELLINGS: Final = {
+    "nvme": "NVMe",
+    "pcie": "PCIe",
+    "iscsi": "iSCSI",
+    **{edition.key: edition.name for edition in EDITIONS},
+}
 _MAX_ACRONYM_LENGTH: Final = 4
 
 

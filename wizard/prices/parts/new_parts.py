@@ -3,18 +3,20 @@
 from __future__ import annotations
 
 import zlib
+from collections import Counter
 from collections.abc import Container, Iterable
 from functools import cached_property
 from typing import Final, get_args
 
 from wizard.model.imported.price_list import PriceRow
-from wizard.model.parts.catalogue import NO_PRICE, Catalogue, Connector, DriveForm, Part
+from wizard.model.parts.catalogue import NO_PRICE, Catalogue, Connector, DriveForm, Licence, Part
 from wizard.model.parts.part_description import PartDescription
 from wizard.model.parts.price_mapping import PriceMapping
 from wizard.prices.parts.articles import product_name, row_key, server_maker_in
 from wizard.prices.parts.described_parts import most_similar, sketch_as, sketch_without_class
 from wizard.prices.parts.part_sketches import PartSketch, parse_answers
 from wizard.prices.parts.products import part_id_from
+from wizard.prices.reading.licences_and_ups import describe_licence
 from wizard.prices.reading.part_descriptions import describe_part
 
 NEW_PART: Final = "new-part"
@@ -108,15 +110,27 @@ class NewParts:
     def part(self, row: PriceRow, taken: Container[str]) -> Part:
         """Return a complete row's part, with the price of the most similar part to judge its own by."""
         sketch = self.completed(row)
-        part_id = part_id_from(sketch.values["name"])
+        part_id = sketch_id(sketch)
         if part_id in taken or part_id in self._catalogue.parts:
             part_id += f"-{zlib.crc32(row_key(row).encode()):08x}"
         similar: Part | None = None
         if sketch.group == "platforms":
             similar = self._typical_server(sketch.values["cpu_families"])
-        elif row_key(row) not in self._mapping.kinds:
+        elif sketch.group != "licences" and row_key(row) not in self._mapping.kinds:
             similar = most_similar(describe_part(row.text, row.maker), self._catalogue)
         return sketch.with_values({"price": similar.price if similar else NO_PRICE}).build(part_id)
+
+    @cached_property
+    def _licence_counts(self) -> Counter[str]:
+        """The number of different licences of each edition, be they in the catalogue or in the list."""
+        sketches = (sketch.values for sketch in self._sketches.values() if sketch.group == "licences")
+        licences = [*(dict(part) for part in self._catalogue.licences if part.available), *sketches]
+        products = {(values.get("edition", ""), values.get("number") or values["name"]) for values in licences}
+        return Counter(edition for edition, _ in products)
+
+    def has_rival(self, licence: Licence) -> bool:
+        """Return whether the catalogue or the list has another licence of the same edition."""
+        return self._licence_counts[licence.edition] > 1
 
     def _typical_server(self, families: Iterable[str]) -> Part | None:
         """Return the server with the median price among those for the same processors, or else among all."""
@@ -125,13 +139,25 @@ class NewParts:
         return alike[len(alike) // 2] if alike else None
 
 
+def sketch_id(sketch: PartSketch) -> str:
+    """Return an id for a complete sketch, which another part may have already."""
+    values = sketch.values
+    if sketch.group == "licences":  # A bill tells its licences apart by the beginning of their ids.
+        return part_id_from(f"{values['edition']} {values['cores']} {values.get('number', '')}")
+    return part_id_from(values["name"])
+
+
 def sketch_row(row: PriceRow, catalogue: Catalogue, group: str | None = None) -> PartSketch | None:
     """Return the part that a row describes, with its article data; None if it is none.
 
     With ``group``, the user has said which list of the catalogue the part belongs to.
     """
     described = describe_part(row.text, row.maker)
-    if group is not None:
+    licence = describe_licence(row.text) if group in (None, "licences") else None
+    if licence is not None:
+        identity = {"vendor": row.maker.strip() or "Microsoft", "name": " ".join(row.text.split())[:300]}
+        sketch = PartSketch("licences", identity | licence._asdict())
+    elif group is not None:
         sketch = sketch_as(group, row.text or row.part, catalogue, row.maker.strip())
     elif row.problem is None and is_single_part(described):
         sketch = sketch_without_class(described, row.text, catalogue, row.maker.strip())

@@ -115,7 +115,6 @@ _CARTRIDGE = re.compile(r"cartridge|kassette|datenband|\bmedi(?:a|um)\b")
 """A word for a tape, as in “lto-9 data cartridge” or “lto-9 media”."""
 _NO_SINGLE_CARTRIDGE = re.compile(r"clean|reinig|worm|pack|\d+ ?(?:x|pk|pcs|stück)\b|drive|laufwerk|library|label")
 """Other tape products, such as “cleaning cartridge”, “20 pcs” or “tape drive”."""
-_UPS_RATING = re.compile(r"\d ?k?va\b")
 _CABLE_TYPES = {"RJ45": "cat6a", "FC": "om4", "SAS": "sas"}
 
 
@@ -189,7 +188,7 @@ def named_gpu(described: PartDescription, catalogue: Catalogue) -> Gpu | None:
 
 
 def named_product(described: PartDescription, catalogue: Catalogue) -> Part | None:
-    """Return the subscription, tape cartridge, UPS or graphics card that a description names."""
+    """Return the subscription, tape cartridge or graphics card that a description names."""
     if described.kind is not None or described.unsuitable == "used" or not described.words:
         return None
     text = " ".join(described.words)
@@ -201,13 +200,7 @@ def named_product(described: PartDescription, catalogue: Catalogue) -> Part | No
             (tape for tape in catalogue.tape_media if tape.use == "data" and model_words(tape.generation)[0] in named),
             None,
         )
-    units = (
-        ups
-        for ups in catalogue.ups
-        if any(len(word) > 7 and word in model_words(ups.name) and re.search(r"\d", word) for word in described.words)
-    )
-    is_ups = described.unsuitable == "device" and _UPS_RATING.search(text)
-    return (next(units, None) if is_ups else None) or named_gpu(described, catalogue)
+    return named_gpu(described, catalogue)
 
 
 def _named_subscription(text: str, catalogue: Catalogue) -> Part | None:

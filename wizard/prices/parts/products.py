@@ -22,6 +22,7 @@ from wizard.model.parts.catalogue import (
     Platform,
     ServerAccessory,
     Switch,
+    Ups,
 )
 from wizard.model.parts.part_description import PartDescription
 from wizard.model.values.text import ENGLISH, Text
@@ -35,6 +36,8 @@ from wizard.prices.parts.part_matching import (
     names_model_of,
 )
 from wizard.prices.parts.servers import bays_of_product
+from wizard.prices.parts.ups_products import nearest_ups, stated_ups_fields
+from wizard.prices.reading.licences_and_ups import describe_licence
 from wizard.prices.reading.part_descriptions import describe_part, server_maker_of
 
 ACCESSORY_CLASSES: Final[Mapping[str, ServerAccessory]] = {
@@ -71,6 +74,7 @@ def part_id_from(name: str) -> str:
 def product_classes(catalogue: Catalogue) -> Catalogue:
     """Return the classes to which a row can be assigned, including those of the accessories."""
     groups = {name: tuple(part for part in parts if not part.class_id) for name, parts in catalogue.groups.items()}
+    groups["licences"] = ()  # Each has its own edition and cores, so none is the class of another.
     return catalogue.model_copy(update={**groups, "accessories": tuple(ACCESSORY_CLASSES.values())})
 
 
@@ -87,6 +91,10 @@ class ClassMatcher:
 
     def class_of_row(self, row: PriceRow) -> Part | None:
         """Return the class of a row's product. A model's name as its part number makes up for a short description."""
+        if describe_licence(row.text) is not None:
+            return None
+        if (ups := nearest_ups(row.text, self.classes)) is not None:
+            return ups
         described = describe_row(row.text, row.maker, row.part, self._matcher.kind_of_model(row.part))
         return self.class_of(described, row.part)
 
@@ -123,6 +131,8 @@ def stated_fields(part: Part, row: PriceRow, *, narrows_slots: bool) -> dict[str
         is_exported = row.maker == part.vendor or bool(PRODUCT_CLASS_PATTERN.search(row.text))
         maker = None if is_exported or not isinstance(part, OPTION_TYPES) else server_maker_of(own_words)
         return {"server_maker": maker} if maker else {}
+    if isinstance(part, Ups):
+        return stated_ups_fields(part, row.text)
     described = describe_part(row.text, row.maker)
     fields: dict[str, Any] = {}
     if isinstance(part, OPTION_TYPES):
@@ -194,6 +204,8 @@ def can_stand_for_class(part: Part, row: PriceRow) -> bool:
         return False
     if isinstance(part, Platform):
         return bool(stated_fields(part, row, narrows_slots=True).get("bays", part.bays) == part.bays)
+    if isinstance(part, Ups):  # The example stays, since it may be the only one that is large enough.
+        return not stated_fields(part, row, narrows_slots=True)
     if not isinstance(part, OPTION_TYPES):
         return True
     fields = stated_fields(part, row, narrows_slots=True)
@@ -216,6 +228,7 @@ def product_fields(part: Part, row: PriceRow, part_id: str) -> dict[str, Any]:
         "ean": row.ean,
         "sold_as": name,
     }
-    if isinstance(part, OPTION_TYPES) and not isinstance(part, Cpu):  # a processor is identified by its model's name
+    # A processor is identified by its model's name.
+    if isinstance(part, (*OPTION_TYPES, Ups)) and not isinstance(part, Cpu):
         fields |= {"name": name, "vendor": row.maker.strip() or "generic"}
     return fields | stated_fields(part, row, narrows_slots=True)

@@ -16,11 +16,13 @@ from wizard.model.imported.price_list import (
     TakenPrice,
 )
 from wizard.model.labels.names import PART_GROUP_LABELS
-from wizard.model.parts.catalogue import Catalogue, Part, Platform, Price
+from wizard.model.parts.catalogue import Catalogue, Licence, Part, Platform, Price, Ups
 from wizard.model.values.text import Text
+from wizard.prices.parts.field_labels import value_label
 from wizard.prices.parts.part_sketches import PART_MODELS, PartSketch
 from wizard.prices.parts.products import ClassMatcher
 from wizard.prices.parts.servers import describe_server
+from wizard.prices.parts.ups_products import stated_ups_fields
 
 _GROUP_OF_MODEL = {model: group for group, model in PART_MODELS.items()}
 
@@ -56,6 +58,14 @@ class ImportState:
             if "bays" in part.assumed:
                 text = Text("{field} (assumed)", field=text)
             self.taken_for[row.number] = TakenFor(text, part)
+            return
+        if isinstance(part, Licence):
+            text = Text("{n:core|cores} of {edition}", edition=value_label(part.edition), n=part.cores)
+            self.taken_for[row.number] = TakenFor(text)
+            return
+        if isinstance(part, Ups):
+            ups = part if part.class_id else part.model_copy(update=stated_ups_fields(part, row.text))
+            self.taken_for[row.number] = TakenFor(Text("UPS, {va} VA and {watts} W", va=ups.va, watts=ups.watts))
             return
         of_class = self.matcher.classes.parts.get(part.class_id, part)
         self.taken_for[row.number] = _taken_for_kind(_GROUP_OF_MODEL[type(part)], of_class.name)

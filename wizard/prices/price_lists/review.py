@@ -27,6 +27,7 @@ from wizard.prices.price_lists.report import (
     with_row_remark,
 )
 from wizard.prices.price_lists.selection import doubt_about_price, listed_price, price_so_far, query_price
+from wizard.prices.reading.licences_and_ups import describe_licence
 from wizard.prices.reading.part_descriptions import describe_part
 
 
@@ -171,6 +172,8 @@ def group_for_row(row: ReviewedRow, catalogue: Catalogue) -> str | None:
     """Return the name of the catalogue list in which a row's part is most likely found."""
     if row.taken_for is not None and row.taken_for.server is not None:
         return "platforms"
+    if describe_licence(row.row.text) is not None:
+        return "licences"
     if row.part_id in ACCESSORY_CLASSES or describe_part(row.row.text).accessory:
         return "accessories"
     for name, parts in catalogue.groups.items():

@@ -13,7 +13,7 @@ from typing import Literal, NamedTuple, cast
 from wizard.checkpoint import with_checkpoints
 from wizard.model.imported.price_list import PartQuestion, PriceRow, ProposedMatch, TakenPrice
 from wizard.model.labels.names import join_texts
-from wizard.model.parts.catalogue import Catalogue, Drive, Part, Platform, Price, Subscription
+from wizard.model.parts.catalogue import Catalogue, Drive, Licence, Part, Platform, Price, Subscription
 from wizard.model.parts.price_mapping import PriceMapping
 from wizard.model.values.faults import InputFault
 from wizard.model.values.money import ZERO, to_cents
@@ -165,6 +165,8 @@ def _add_new_part(
         state.take_for(row, part)
         price = _usable_price(state, row, part)
         doubt = _doubt_about(state, row, part, price)
+        if doubt is None and isinstance(part, Licence) and new_parts.has_rival(part):
+            doubt = Text("one of several licences of this edition; import the one that you sell")
         remark = doubt or compare_with_price_so_far(part, row, state.catalogue)
         reason = remark or with_assumed(Text("a new part"), part.assumed)
         state.add_problem(row, "proposed", with_row_remark(reason, row))

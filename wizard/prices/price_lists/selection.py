@@ -15,6 +15,7 @@ from wizard.prices.currencies import comparison_factor
 from wizard.prices.parts.articles import normalise_name
 from wizard.prices.parts.new_parts import NEW_PART, is_single_part
 from wizard.prices.parts.products import ClassMatcher
+from wizard.prices.reading.licences_and_ups import describe_licence, describe_ups
 from wizard.prices.reading.part_descriptions import describe_part, is_discontinued, may_be_server_part
 from wizard.prices.reading.used_stock import without_used_words
 
@@ -53,6 +54,11 @@ class RowSelection:
         supplier_number, maker_number, _ = numbers
         if self._matcher.is_model_name(maker_number or supplier_number):
             return True
+        if describe_licence(text) or describe_ups(text):
+            self._counts["licence or UPS"] += 1
+            is_wanted = self._counts["licence or UPS"] <= MAX_NEW_PARTS
+            self.skipped_proposals += not is_wanted
+            return is_wanted
         described = describe_part(text) if may_be_server_part(text) else None
         if described is not None and described.unsuitable == "used":
             described = describe_part(without_used_words(text))

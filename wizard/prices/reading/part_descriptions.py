@@ -190,6 +190,11 @@ def _describe_server(text: str, maker: str) -> PartDescription:
     return PartDescription(**fields | read_attributes("server", text) | _read_servers(text, maker, "server"))
 
 
+def product_head(text: str) -> str:
+    """Return a normalised description without what comes with the product, and without what it is for."""
+    return _TARGET.split(_without_extras(text), maxsplit=1)[0]
+
+
 def _without_extras(text: str) -> str:
     """Return a description without what comes with the product, such as a bracket or its standard warranty."""
     vocabulary = part_vocabulary()

@@ -42,6 +42,10 @@ class Vocabulary(NamedTuple):
     accessory_exceptions: WordTable
     server_makers: WordTable
     attributes: Mapping[str, WordTable]
+    licence_products: WordTable
+    licence_editions: WordTable
+    licences: WordTable
+    ups: WordTable
     any_part: Words
     """The words of all kinds and accessories. One search for any of them spares most rows a search for each."""
     any_accessory: Words
