@@ -132,7 +132,7 @@ def measure_offer_page(timer: ActionTimer) -> None:
         for key in OFFER_TABS:
             timer.do(f"offer, {key}: {visit}", lambda key=key: page.show_tab(key))
     timer.do("offer, prices: back again", lambda: page.show_tab("prices"))
-    timer.do("offer, prices: one more", page.tabs["prices"].add_menu.actions()[2].trigger)
+    timer.do("offer, prices: one more", page.tabs["prices"].add_menu.actions()[3].trigger)
     timer.do("offer, prices: undo", timer.window.session.undo)
     timer.do("offer: show the costs", page.tabs["prices"].costs_switch.click)
 

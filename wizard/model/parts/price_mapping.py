@@ -42,6 +42,21 @@ PART_ID_FIELDS: frozenset[PriceField] = frozenset(("part", "number", "ean"))
 """Any one of these fields identifies a part."""
 
 
+class RowSource(BaseModel):
+    """The list from which the stored rows come."""
+
+    model_config = ConfigDict(frozen=True, extra="forbid")
+
+    file: str
+    """Name of the list's file."""
+    imported_on: datetime.date
+    """Date of the import."""
+    currency: str
+    """Currency of the rows that name none."""
+    valid_until: datetime.date | None = None
+    """Last day of the rows that state none."""
+
+
 class PriceMapping(BaseModel):
     """The import settings for price lists with these headings, saved for the supplier's next list."""
 
@@ -69,6 +84,10 @@ class PriceMapping(BaseModel):
     """Set by the program: the IDs of the parts that these lists have priced."""
     withdrawn: tuple[str, ...] = Field(default=(), exclude_if=not_)
     """Set by the program: the IDs of the parts that are unavailable because a complete list lacked them."""
+    rows: str = Field(default="", repr=False, exclude_if=not_)
+    """Set by the program: all priced rows of the last list, compressed, for the search. They hold purchase prices."""
+    row_source: RowSource | None = Field(default=None, exclude_if=not_)
+    """Set by the program: the list from which ``rows`` come."""
     is_complete: Annotated[bool, Field(exclude=True)] = False
     """Whether the user has confirmed that this list has the supplier's whole range; this is not saved."""
     kinds: SkipJsonSchema[dict[str, str]] = Field(default_factory=dict, exclude=True)

@@ -19,6 +19,7 @@ from wizard.model.values.text import Language
 from wizard.offer.editing.grid import GridRow, all_rows, grid_rows
 from wizard.offer.items.position_edits import change_terms, position_terms
 from wizard.prices.catalogue.part_edits import as_custom_catalogue, set_part_field
+from wizard.prices.search.saved_articles import unsaved_articles, with_articles
 
 _PRICE_FIELDS: Final = ("net", "purchase_net", "list_net", "valid_until")
 
@@ -92,7 +93,9 @@ def typed_server_prices(offer: Offer, catalogue: Catalogue) -> list[KeptServerPr
 
 def has_prices_to_keep(offer: Offer, catalogue: Catalogue) -> bool:
     """Return whether :func:`with_typed_fields` would change the catalogue."""
-    return bool(typed_server_prices(offer, catalogue) or typed_fields(offer, catalogue))
+    return bool(
+        typed_server_prices(offer, catalogue) or typed_fields(offer, catalogue) or unsaved_articles(offer, catalogue)
+    )
 
 
 def _differs(part: Part, fields: dict[str, Any], catalogue: Catalogue) -> bool:
@@ -103,7 +106,7 @@ def _differs(part: Part, fields: dict[str, Any], catalogue: Catalogue) -> bool:
 
 
 def with_typed_fields(catalogue: Catalogue, offer: Offer, on: date, language: Language) -> Catalogue:
-    """Return the catalogue with the prices, costs, products and accessories that were typed in an internal offer.
+    """Return the catalogue with the prices, costs, products, accessories and custom items of an internal offer.
 
     Raises
     ------
@@ -122,7 +125,7 @@ def with_typed_fields(catalogue: Catalogue, offer: Offer, on: date, language: La
     for price in typed_server_prices(offer, catalogue):
         others = [other for other in catalogue.server_prices if other.contents != price.contents]
         catalogue = as_custom_catalogue(catalogue, on, language).replaced({}, server_prices=[*others, price])
-    return catalogue
+    return with_articles(catalogue, unsaved_articles(offer, catalogue))
 
 
 def with_list_markup(project: Project, catalogue: Catalogue) -> Project:
@@ -130,8 +133,10 @@ def with_list_markup(project: Project, catalogue: Catalogue) -> Project:
 
     That markup becomes the offer's, so the lists must agree on it and have no selling prices.
     """
-    markups = {mapping.markup_percent for mapping in catalogue.price_lists}
-    has_selling_prices = any("selling" in mapping.columns for mapping in catalogue.price_lists)
+    # A list that was imported only for the search says nothing about the markup on hardware.
+    lists = [mapping for mapping in catalogue.price_lists if mapping.listed or not mapping.rows]
+    markups = {mapping.markup_percent for mapping in lists}
+    has_selling_prices = any("selling" in mapping.columns for mapping in lists)
     if markup_ratio(project.offer) is not None or len(markups) != 1 or has_selling_prices:
         return project
     return change_terms(project, markup_percent=markups.pop())

@@ -17,12 +17,13 @@ from wizard.model.imported.price_list import (
     ProposedMatch,
 )
 from wizard.model.parts.catalogue import Catalogue, Part, Platform, Price, ServerAccessory
-from wizard.model.parts.price_mapping import PriceMapping
+from wizard.model.parts.price_mapping import PriceMapping, RowSource
 from wizard.model.parts.server_options import is_option_for
 from wizard.model.parts.stated_terms import Term
 from wizard.model.values.faults import FileFault
 from wizard.model.values.progress import progress_stage
 from wizard.model.values.text import Text
+from wizard.persistence.files import LARGEST_FILE
 from wizard.prices.currencies import in_currency_of_first_list
 from wizard.prices.parts.articles import normalise_name, row_key, with_part_fields
 from wizard.prices.price_lists.corrections import remove_misread_accessories
@@ -41,8 +42,11 @@ from wizard.prices.price_lists.withdrawn import (
     parts_marked_as_used,
     with_listed_parts,
 )
+from wizard.prices.search.saved_articles import updated_articles
 from wizard.prices.terms_in_use import list_terms
 
+_MAX_PACKED_LENGTH = LARGEST_FILE * 3 // 5
+"""The rows of all lists together leave room for the parts, because a larger catalogue could not be read again."""
 _SETTLING_FLAGS: Mapping[Term, Text] = {
     "currency": Text("{reason} State it with --currency CODE."),
     "tax_percent": Text("{reason} State the included tax with --included-tax PERCENT, or 0 if the prices are net."),
@@ -139,7 +143,7 @@ def read_relevant_prices(
     from wizard.prices.reading.price_list import read_prices
 
     selection = RowSelection(catalogue, {*known_names(catalogue, mapping), *map(normalise_name, mapping.accepted)})
-    prices = read_prices(table, mapping, selection.is_wanted, on)
+    prices = read_prices(table, mapping, selection.is_wanted, on, keeps_rows=True)
     if not selection.skipped_proposals:
         return prices
     text = Text("{n:further row matches|further rows match} a part. Import the list again to have them proposed.")
@@ -191,11 +195,35 @@ def apply_price_list(catalogue: Catalogue, prices: PriceList, on: date) -> tuple
         column_notes=prices.column_notes,
         taken_for=state.taken_for,
     )
-    if not (state.new_prices or not_new or is_corrected):
+    report = _with_kept_rows(report, prices, catalogue)
+    changes_parts = bool(state.new_prices or not_new or is_corrected)
+    if not (changes_parts or proposals or state.questions):
+        report = replace(report, currency_notes=())  # Only prices of parts set the catalogue's currency.
+    updated = _updated_catalogue(state) if changes_parts else catalogue
+    if report.kept_rows:
+        currency = prices.currency or updated.currency
+        source = RowSource(file=prices.file, imported_on=on, currency=currency, valid_until=prices.last_day)
+        mapping = mapping.model_copy(update={"rows": prices.packed.text, "row_source": source})
+    articles = updated_articles(catalogue.articles, mapping)
+    changed_articles = sum(before != after for before, after in zip(catalogue.articles, articles, strict=True))
+    if changed_articles:
+        note = Text("The list updates {n:saved article|saved articles}.", n=changed_articles)
+        report = replace(report, notes=(*report.notes, note))
+    if not (changes_parts or report.has_articles):
         return catalogue, report
     gone = missing if mapping.is_complete else not_new
-    updated = with_listed_parts(_updated_catalogue(state), mapping, list(state.new_prices), gone)
+    updated = with_listed_parts(updated, mapping, list(state.new_prices), gone)
+    updated = updated.model_copy(update={"articles": articles})
     return updated, replace(report, estimates=describe_remaining_estimates(updated, state.new_prices))
+
+
+def _with_kept_rows(report: PriceReport, prices: PriceList, catalogue: Catalogue) -> PriceReport:
+    """Return a report that counts the rows for the search, or says why they are not kept."""
+    others = (other for other in catalogue.price_lists if other.headings != prices.mapping.headings)
+    if len(prices.packed.text) + sum(len(other.rows) for other in others) <= _MAX_PACKED_LENGTH:
+        return replace(report, kept_rows=prices.packed.count)
+    note = Text("The rows of this list are not kept for the search, because the catalogue would become too large.")
+    return replace(report, notes=(note, *report.notes))
 
 
 def _currency_notes(state: ImportState, before: str) -> Iterator[Text]:

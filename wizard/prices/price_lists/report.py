@@ -58,6 +58,8 @@ def price_report_lines(report: PriceReport, language: Language) -> Iterator[str]
         parts = sum(1 for described in descriptions if described.kind and not described.unsuitable)
         text = Text("rows that match no part: {n}, of which at least {parts} describe other server parts")
         yield text.filled(n=len(unmatched) + report.unlisted, parts=parts).render(language)
+    if report.has_articles:
+        yield Text("rows kept for the search with --find: {n}", n=report.kept_rows).render(language)
     yield from _next_step_lines(report, language)
 
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from datetime import date, timedelta
 from decimal import Decimal
+from typing import NamedTuple
 
 from wizard.model.imported.price_list import (
     PriceRow,
@@ -18,6 +19,21 @@ from wizard.prices.price_lists.import_state import ImportState
 _CENT = Decimal("0.01")
 
 
+class PriceEnd(NamedTuple):
+    """The last day of a price. It is assumed if neither the list nor the user has stated it."""
+
+    day: date
+    is_assumed: bool
+
+
+def price_end(row: PriceRow, last_day: date | None, valid_days: int | None, imported_on: date) -> PriceEnd:
+    """Return the last day of a row's price; ``last_day`` and ``valid_days`` are those of its list."""
+    if stated := row.valid_until or last_day:
+        return PriceEnd(stated, is_assumed=False)
+    start = max(row.date or imported_on, imported_on)
+    return PriceEnd(start + timedelta(days=valid_days or DEFAULT_PRICE_VALID_DAYS), is_assumed=valid_days is None)
+
+
 def row_price(state: ImportState, row: PriceRow, part: Part) -> Price | None:
     """Return a row's price, or record its problem and return None."""
     list_net = row.list_net or None
@@ -29,9 +45,7 @@ def row_price(state: ImportState, row: PriceRow, part: Part) -> Price | None:
             message = Text("there is a purchase price but no list or selling price; a markup would provide one")
         state.add_problem(row, "missing-price", message)
         return None
-    days = state.prices.mapping.valid_days or DEFAULT_PRICE_VALID_DAYS
-    last_day = row.valid_until or state.prices.last_day
-    until = last_day or max(row.date or state.on, state.on) + timedelta(days=days)
+    until, is_end_assumed = price_end(row, state.prices.last_day, state.prices.mapping.valid_days, state.on)
     since = row.date or min(state.on, until)
     for message in _date_problems(row, since, until, state.on):
         state.add_problem(row, "date", message, taken=until >= since)
@@ -42,7 +56,7 @@ def row_price(state: ImportState, row: PriceRow, part: Part) -> Price | None:
         source=", ".join(filter(None, (state.prices.file, row.supplier_number))),
         date=since,
         valid_until=until,
-        end_assumed=last_day is None and state.prices.mapping.valid_days is None,
+        end_assumed=is_end_assumed,
         confidence="A",
         list_net=list_net,
         discount_percent=row.discount_percent,

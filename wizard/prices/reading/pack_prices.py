@@ -24,7 +24,8 @@ class Pack(NamedTuple):
 
 
 @lru_cache(maxsize=4096)  # A column repeats a few values.
-def _names_pack(text: str) -> bool:
+def names_pack(text: str) -> bool:
+    """Return whether a text speaks of a pack of several pieces."""
     return TERM_PATTERNS["pack"].search(text) is not None and not TERM_PATTERNS["also_single"].search(text)
 
 
@@ -62,8 +63,8 @@ class PackReader:
             return Pack(pieces)
         if self._pack_prices and pieces != 1:
             return Pack(remark=self._pack_prices[0])
-        if pieces != 1 and (counts or _names_pack(size)) and not self._is_per_piece:
+        if pieces != 1 and (counts or names_pack(size)) and not self._is_per_piece:
             return Pack(remark=f"{self.size_heading}: {size}"[:_MAX_REMARK_LENGTH])
         beside = [cell for heading, cell in by_heading if heading not in self._read and heading != self.size_heading]
-        remarks = (cell for cell in (*beside, *cells[len(by_heading) :]) if isinstance(cell, str) and _names_pack(cell))
+        remarks = (cell for cell in (*beside, *cells[len(by_heading) :]) if isinstance(cell, str) and names_pack(cell))
         return Pack(remark=next(remarks, "")[:_MAX_REMARK_LENGTH])

@@ -94,6 +94,13 @@ class SheetRow(NamedTuple):
     position: int
 
 
+class NumberStyle(NamedTuple):
+    """What a whole column says about a number such as ``1.234``."""
+
+    decimal_mark: str
+    has_thousandths: bool
+
+
 class FieldSheet:
     """A table whose columns are looked up by field name.
 
@@ -232,6 +239,15 @@ class FieldSheet:
         ):
             self.notes.append(note)
         return candidates[0]
+
+    def number_style(self, field: str) -> NumberStyle:
+        """Return how the numbers of a field are written."""
+        return NumberStyle(self._column_decimal_mark(self.columns[field][0]), self._has_thousandths(field))
+
+    def use_number_style(self, field: str, style: NumberStyle) -> None:
+        """Read a field like the longer table from which these rows were taken."""
+        self._decimal_marks[self.columns[field][0]] = style.decimal_mark
+        self._thousandths[field] = style.has_thousandths
 
     def _has_thousandths(self, field: str) -> bool:
         if field not in self._thousandths:

@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 from functools import partial
 
-from PySide6.QtCore import Signal
-from PySide6.QtGui import QAction
-from PySide6.QtWidgets import QMenu, QWidget
+from PySide6.QtCore import QEvent, QPoint, Signal
+from PySide6.QtGui import QAction, QActionEvent, QKeyEvent, QShowEvent
+from PySide6.QtWidgets import QApplication, QMenu, QWidget, QWidgetAction
 
 from wizard.choices.configurator.hardware_edits import (
     buy_part_again,
@@ -32,6 +32,8 @@ from wizard.offer.items.position_edits import (
     remove_position,
     reset_position,
 )
+from wizard.ui.offer.items.item_search import ItemSearch, is_typing
+from wizard.ui.runtime.exception_guard import guard_exceptions
 from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import localise, tr
 
@@ -39,7 +41,7 @@ CurrentRow = Callable[[], GridRow | None]
 
 
 class AddItemMenu(QMenu):
-    """Services, items of each kind, and the accessories that the current device lacks."""
+    """A search field. While it is empty: services, items of each kind, and the accessories that the device lacks."""
 
     added = Signal(str)
     """Carries the key of the new item."""
@@ -50,6 +52,14 @@ class AddItemMenu(QMenu):
         self._session = session
         self._current_row = current_row
         self.lines: Sequence[OfferLine] = ()
+        self._button: QWidget = parent
+        self.search = ItemSearch(session)
+        self.search.added.connect(self._on_hit_added)
+        self.search.field.textChanged.connect(self._show_entries)
+        self.search.resized.connect(self._fit_to_search)
+        self._search_action = QWidgetAction(self)
+        self._search_action.setDefaultWidget(self.search)
+        self.addAction(self._search_action)
         self.addSection(tr("Services (days and rate)"))
         self.propose_action = self.addAction(tr("Propose services"), self.proposal_requested.emit)
         for key, (_, _, text) in STANDARD_SERVICES.items():
@@ -59,13 +69,55 @@ class AddItemMenu(QMenu):
             self.addAction(localise(text)).setData(kind)
         for accessory, text in ACCESSORIES.items():
             self.addAction(tr("For this device: {thing}", thing=text)).setData(accessory)
-        self.aboutToShow.connect(self._show_accessories)
+        self.aboutToShow.connect(self._start_anew)
         self.triggered.connect(self._on_add)
 
-    def _show_accessories(self) -> None:
+    def open_above(self, button: QWidget) -> None:
+        """Keep the menu above its button when the hits change its size, and as wide as the button's card."""
+        self._button = button
+
+    def _start_anew(self) -> None:
+        card = self._button.parentWidget()
+        if card is not None:
+            self.search.set_hits_width(card.width() - 2 * self._button.x())
+        self.search.field.clear()
+        self._show_entries()
+        self._fit_to_search()
+
+    def _show_entries(self) -> None:
         row = self._current_row()
-        for action in (action for action in self.actions() if action.data() in ACCESSORIES):
-            action.setVisible(row is not None and action.data() in row.line.article.lacks)
+        lacking = () if row is None else row.line.article.lacks
+        for action in self.actions():
+            if action is not self._search_action:
+                applies = action.data() not in ACCESSORIES or action.data() in lacking
+                action.setVisible(applies and not self.search.is_searching)
+
+    def _fit_to_search(self) -> None:
+        # A menu measures its entries again only when an action has changed.
+        QApplication.sendEvent(self, QActionEvent(QEvent.Type.ActionChanged, self._search_action))
+        if self.isVisible():
+            corner = self._button.mapToGlobal(QPoint(0, -self.height()))
+            self.move(corner.x(), max(corner.y(), self.screen().availableGeometry().top()))
+
+    @guard_exceptions
+    def showEvent(self, event: QShowEvent) -> None:
+        """Start in the search field."""
+        super().showEvent(event)
+        self.setActiveAction(self._search_action)
+        self.search.field.setFocus()
+
+    @guard_exceptions
+    def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Send typing to the search field, also after the arrow keys or the mouse have moved to an entry."""
+        if is_typing(event):
+            self.setActiveAction(self._search_action)
+            self.search.continue_typing(event)
+        else:
+            super().keyPressEvent(event)
+
+    def _on_hit_added(self, key: str) -> None:
+        self.close()
+        self.added.emit(key)
 
     def _on_add(self, action: QAction) -> None:
         session = self._session

@@ -1,0 +1,1 @@
+"""Find a saved article or a row of a price list, and add it to an offer. Start with ``hits.py``."""
