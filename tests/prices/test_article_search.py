@@ -13,20 +13,21 @@ from tests.support.prices.price_lists import read_price_list
 from wizard.engine.revisions.fingerprint import fingerprint
 from wizard.model.inputs.offer_terms import OfferTerms
 from wizard.model.inputs.project import Project
+from wizard.model.parts.catalogue import SavedArticle
 from wizard.model.parts.price_mapping import PriceMapping
 from wizard.model.values.exchange import MissingRateFault
-from wizard.model.values.faults import InputFault
+from wizard.model.values.faults import FileFault, InputFault
 from wizard.model.values.text import ENGLISH
 from wizard.offer.items.position_edits import add_position, change_terms
 from wizard.persistence.catalogues import bundled_catalogue, catalogue_of, write_catalogue
 from wizard.persistence.home import settings_path
 from wizard.persistence.rulebook import bundled_rulebook
+from wizard.prices.catalogue.saved_articles import without_article
 from wizard.prices.catalogue.typed_prices import has_prices_to_keep, with_typed_fields
 from wizard.prices.currencies import with_rate
 from wizard.prices.price_lists import price_list_import, selection
 from wizard.prices.search.hits import MAX_HITS, find_hits
 from wizard.prices.search.picking import pick_hit
-from wizard.prices.search.saved_articles import without_article
 
 EMPTY = Project(format="rackwright-project/1")
 
@@ -170,7 +171,14 @@ def test_a_saved_article_comes_first_without_the_quantity_and_discount_of_its_de
 def test_an_article_is_saved_in_the_currency_of_the_catalogue(catalogue):
     in_francs = change_terms(EMPTY, currency={"code": "CHF", "rate": "0.5", "date": DAY})
     (article,) = saved(catalogue, add_position(in_francs, "Monitoring", unit_net=300)).articles
-    assert (article.unit_net, article.currency) == (600, "EUR")
+    assert (article.item["unit_net"], article.currency) == ("600.00", "EUR")
+
+
+def test_an_invalid_article_is_named_when_the_catalogue_is_read(catalogue, tmp_path):
+    article = SavedArticle(item={"id": "article-1", "text": "Rack", "unit_net": "much"}, currency="EUR")
+    write_catalogue(catalogue.replaced({}, articles=[article]), tmp_path / "own.json")
+    with pytest.raises(FileFault, match=r"articles.*unit_net"):
+        catalogue_of(tmp_path / "own.json")
 
 
 def test_a_later_list_updates_saved_articles_by_number(catalogue, tmp_path):

@@ -10,16 +10,18 @@ from functools import cache
 from pathlib import Path
 from statistics import median
 
-from pydantic import TypeAdapter
+from pydantic import TypeAdapter, ValidationError
 
 from wizard.assets import AssetKind, asset_folder
+from wizard.model.inputs.offer_terms import OwnPosition
 from wizard.model.parts.catalogue import CATALOGUE_FORMAT, NO_PRICE, Catalogue, Part
 from wizard.model.results.conversion import convert_price
+from wizard.model.sales.saved_items import item_of
 from wizard.model.values.faults import FileFault
 from wizard.model.values.money import to_cents
 from wizard.model.values.text import Text
 from wizard.paths import check_path
-from wizard.persistence.faults import truncate_faults, with_location
+from wizard.persistence.faults import describe_validation_errors, truncate_faults, with_location
 from wizard.persistence.files import DocumentType, read_bytes, read_document, write_file
 from wizard.persistence.server_corrections import with_corrected_servers
 from wizard.persistence.settings import is_in_config_folder
@@ -46,7 +48,7 @@ def read_catalogue(path: Path) -> Catalogue:
         If the file is invalid, with one line per error.
     """
     catalogue = read_document(path, _CATALOGUE)
-    if faults := list(_check_consistency(catalogue)):
+    if faults := [*_check_consistency(catalogue), *_check_articles(catalogue)]:
         raise FileFault(path, truncate_faults(faults))
     return catalogue
 
@@ -166,6 +168,15 @@ def write_catalogue(catalogue: Catalogue, path: Path, instead_of: str | None = N
     is_private = is_in_config_folder(path) or check_path(path).is_missing
     write_file(path, content, private=is_private, expected_version=instead_of)
     return content_version(content)
+
+
+def _check_articles(catalogue: Catalogue) -> Iterator[Text]:
+    for number, article in enumerate(catalogue.articles):
+        try:
+            item_of(article)
+        except ValidationError as error:
+            for fault in describe_validation_errors(error, OwnPosition):
+                yield with_location(("articles", number, "item"), fault)
 
 
 def _check_consistency(catalogue: Catalogue) -> Iterator[Text]:

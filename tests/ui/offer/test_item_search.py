@@ -57,7 +57,7 @@ def test_a_row_is_found_added_saved_and_removed_again(open_window, tmp_path):
     press(person, Qt.Key.Key_Down)
     assert menu.activeAction() is menu.propose_action
     press(person, *"forti")
-    assert shown_hits(menu) == ["FG-120G", "FG-120G-UTP", "FG-120G (used, Demo)"]
+    assert shown_hits(menu) == ["FG-120G", "FG-120G-UTP", "FG-120G"]
     assert not menu.propose_action.isVisible()
     assert menu.rect().contains(search.geometry())
     assert search.table.isColumnHidden(3)

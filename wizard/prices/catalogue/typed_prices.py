@@ -19,7 +19,7 @@ from wizard.model.values.text import Language
 from wizard.offer.editing.grid import GridRow, all_rows, grid_rows
 from wizard.offer.items.position_edits import change_terms, position_terms
 from wizard.prices.catalogue.part_edits import as_custom_catalogue, set_part_field
-from wizard.prices.search.saved_articles import unsaved_articles, with_articles
+from wizard.prices.catalogue.saved_articles import unsaved_articles, with_articles
 
 _PRICE_FIELDS: Final = ("net", "purchase_net", "list_net", "valid_until")
 

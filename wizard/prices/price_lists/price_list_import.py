@@ -26,6 +26,7 @@ from wizard.model.values.text import Text
 from wizard.persistence.files import LARGEST_FILE
 from wizard.prices.currencies import in_currency_of_first_list
 from wizard.prices.parts.articles import normalise_name, row_key, with_part_fields
+from wizard.prices.price_lists.article_prices import updated_articles
 from wizard.prices.price_lists.corrections import remove_misread_accessories
 from wizard.prices.price_lists.import_state import ImportState
 from wizard.prices.price_lists.included import describe_remaining_estimates
@@ -42,7 +43,6 @@ from wizard.prices.price_lists.withdrawn import (
     parts_marked_as_used,
     with_listed_parts,
 )
-from wizard.prices.search.saved_articles import updated_articles
 from wizard.prices.terms_in_use import list_terms
 
 _MAX_PACKED_LENGTH = LARGEST_FILE * 3 // 5

@@ -14,12 +14,14 @@ from wizard.model.inputs.offer_terms import OfferTerms, OwnPosition
 from wizard.model.labels.names import join_texts
 from wizard.model.parts.catalogue import Catalogue, SavedArticle
 from wizard.model.parts.price_mapping import PriceMapping
+from wizard.model.sales.saved_items import item_of
 from wizard.model.sales.selling_price import selling_price
 from wizard.model.values.text import Text
+from wizard.prices.catalogue.saved_articles import reusable_fields, with_amounts_converted
 from wizard.prices.price_lists.report import describe_row_remark
+from wizard.prices.price_lists.stored_lists import StoredList, stored_list
 from wizard.prices.reading.pack_prices import names_pack
-from wizard.prices.search.saved_articles import reusable_fields, with_amounts_converted
-from wizard.prices.search.stored_lists import StoredList, stored_list
+from wizard.prices.reading.used_stock import with_used_mark
 
 MAX_HITS: Final = 50
 _EXPIRED: Final = Text("expired on {day}")
@@ -44,13 +46,20 @@ class Hit:
     """The list that has the row."""
 
     @property
-    def text(self) -> str:
-        return str(self.fields["text"])
+    def description(self) -> str:
+        """The item's text without the mark of used stock, which is among the remarks."""
+        return str(self.fields["text"]).removesuffix(self._used_ending)
 
     @property
     def number(self) -> str:
         """The manufacturer's number, or else the supplier's."""
-        return self.row.part if self.row is not None else str(self.fields.get("number", ""))
+        if self.row is None:
+            return str(self.fields.get("number", ""))
+        return self.row.part.removesuffix(self._used_ending)
+
+    @property
+    def _used_ending(self) -> str:
+        return "" if self.row is None else with_used_mark("", self.row.used_mark)
 
     @property
     def cost(self) -> Decimal | None:
@@ -112,7 +121,7 @@ def find_hits(catalogue: Catalogue, query: str, terms: OfferTerms, on: date) -> 
 
 
 def _has_words(article: SavedArticle, words: list[str]) -> bool:
-    text = f"{article.text}\n{article.number}".casefold()
+    text = "\n".join(article.item.get(name) or "" for name in ("text", "number")).casefold()
     return all(word in text for word in words)
 
 
@@ -134,9 +143,10 @@ class _HitPricing:
 
     def article_hit(self, article: SavedArticle) -> Hit:
         remarks = [Text("saved article")]
-        if article.valid_until is not None and article.valid_until < self.on:
-            remarks.insert(0, _EXPIRED.filled(day=article.valid_until))
-        return self._hit(reusable_fields(article), article.currency, tuple(remarks), article=article)
+        item = item_of(article)
+        if item.valid_until is not None and item.valid_until < self.on:
+            remarks.insert(0, _EXPIRED.filled(day=item.valid_until))
+        return self._hit(reusable_fields(item), article.currency, tuple(remarks), article=article)
 
     def row_hit(self, row: PriceRow, listed: StoredList) -> Hit:
         currency = row.currency or listed.source.currency
@@ -182,7 +192,7 @@ class _HitPricing:
 
 def hit_line(hit: Hit) -> Text:
     """Return a hit as a line for the terminal."""
-    texts = [Text("{text}", text=text) for text in (hit.number, hit.text) if text]
+    texts = [Text("{text}", text=text) for text in (hit.number, hit.description) if text]
     if hit.cost is not None:
         texts.append(Text("cost {amount:money} {currency}", amount=hit.cost, currency=hit.currency))
     if hit.price is not None:

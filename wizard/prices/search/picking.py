@@ -22,10 +22,10 @@ def pick_hit(project: Project, catalogue: Catalogue, hit: Hit) -> Project:
     if hit.row is not None and hit.row.problem is not None:
         raise InputFault(Text("This row cannot be used: {problem}", problem=hit.row.problem))
     if hit.lacks_rate:
-        cause = Text("{text}", text=hit.number or hit.text)
+        cause = Text("{text}", text=hit.number or hit.description)
         raise MissingRateFault.asking_for([MissingRate(hit.currency, catalogue.currency, cause)])
     if hit.price is None:
         raise InputFault(Text("This article has no selling price. Enter a margin for the offer, and add it again."))
     fields = {name: value for name, value in hit.fields.items() if value not in (None, "")}
-    fields.pop("text", None)
-    return add_position(project, hit.text, **fields)
+    text = fields.pop("text", "")
+    return add_position(project, text, **fields)

@@ -32,6 +32,7 @@ from wizard.offer.items.position_edits import (
     remove_position,
     reset_position,
 )
+from wizard.ui import theme
 from wizard.ui.offer.items.item_search import ItemSearch, is_typing
 from wizard.ui.runtime.exception_guard import guard_exceptions
 from wizard.ui.state.session import Session
@@ -80,6 +81,7 @@ class AddItemMenu(QMenu):
         card = self._button.parentWidget()
         if card is not None:
             self.search.set_hits_width(card.width() - 2 * self._button.x())
+        theme.apply_style_sheet(self.search)  # A menu does not pass the theme on to its widgets.
         self.search.field.clear()
         self._show_entries()
         self._fit_to_search()

@@ -15,6 +15,7 @@ from wizard.prices.search.hits import Hit, SearchResult, find_hits
 from wizard.prices.search.picking import pick_hit
 from wizard.ui.models.records import RecordColumn
 from wizard.ui.runtime.exception_guard import guard_exceptions
+from wizard.ui.runtime.scheduler import StepScheduler
 from wizard.ui.state.services import error_lines
 from wizard.ui.state.session import Session
 from wizard.ui.text import i18n
@@ -23,7 +24,7 @@ from wizard.ui.widgets.base import create_label, show_text
 from wizard.ui.widgets.tables.records import RecordsTable
 from wizard.ui.widgets.text_edits import LineEdit
 
-_VISIBLE_HITS: Final = 8
+_VISIBLE_HITS: Final = 7
 _MARGIN: Final = 4
 _MENU_FRAME: Final = 5
 _MIN_FIELD_WIDTH: Final = 320
@@ -40,8 +41,8 @@ def _format_amount(amount: Decimal | None, hit: Hit) -> str:
 
 
 _COLUMNS: Final[tuple[RecordColumn[Hit], ...]] = (
-    RecordColumn(Text("Item"), lambda hit: hit.text),
-    RecordColumn(Text("Remark"), lambda hit: localise(hit.remark), 130),
+    RecordColumn(Text("Item"), lambda hit: hit.description),
+    RecordColumn(Text("Remark"), lambda hit: localise(hit.remark), 120),
     RecordColumn(Text("Part number"), lambda hit: hit.number, 124),
     RecordColumn(Text("Cost"), lambda hit: _format_amount(hit.cost, hit), 88, numeric=True),
     RecordColumn(Text("Price"), lambda hit: _format_amount(hit.price, hit), 88, numeric=True),
@@ -74,11 +75,14 @@ class ItemSearch(QWidget):
         self.field.setMinimumWidth(_MIN_FIELD_WIDTH)
         self.field.textChanged.connect(self._show_hits)
         self.setFocusProxy(self.field)
-        self.table = RecordsTable[Hit](tr("Search results"), _COLUMNS, max_rows=_VISIBLE_HITS)
+        self.table = RecordsTable[Hit](tr("Search results"), _COLUMNS, max_rows=_VISIBLE_HITS, wrap=True)
+        self._scheduler = StepScheduler(self)
         self.table.setSelectionMode(QAbstractItemView.SelectionMode.SingleSelection)
         self.table.clicked.connect(self._add_current_hit)
-        self.table.selectionModel().currentRowChanged.connect(self._describe_current_hit)
-        self.hint = create_label("", "caption", wrap=True)
+        self.table.selectionModel().currentRowChanged.connect(self._show_removal_hint)
+        self.hint = create_label(
+            tr("To remove this article, select it with the arrow keys or Tab, and press Delete."), "caption", wrap=True
+        )
         self.summary = create_label("", "caption", wrap=True)
         self.message = create_label("", "error", wrap=True)
         column = QVBoxLayout(self)
@@ -120,11 +124,13 @@ class ItemSearch(QWidget):
         self.table.records.set_records(())  # Otherwise the highlight would stay in its row.
         self.table.show_records(found.hits)
         self._fit_columns(found.hits)
+        # The table measures only the rows that are visible at first.
+        self._scheduler.run(self.table.fit_row_heights_in_steps(range(_VISIBLE_HITS, len(found.hits))))
         self.table.setVisible(bool(found.hits))
         show_text(self.summary, localise(found.describe(names_files=self._session.shows_costs)))
         show_text(self.message, " ".join(map(localise, found.warnings)))
-        self._describe_current_hit()
-        first = [hit.text for hit in found.hits[:1]]
+        self._show_removal_hint()
+        first = [f"{hit.description} {localise(hit.remark)}".strip() for hit in found.hits[:1]]
         self.field.setAccessibleDescription(". ".join(filter(None, (self.summary.text(), *first, self.message.text()))))
 
     def _fit_columns(self, hits: tuple[Hit, ...]) -> None:
@@ -138,13 +144,9 @@ class ItemSearch(QWidget):
     def _current_hit(self) -> Hit | None:
         return self.table.records.record(self.table.currentIndex().row())
 
-    def _describe_current_hit(self) -> None:
-        """Show the whole remark, which its column may cut off."""
+    def _show_removal_hint(self) -> None:
         hit = self._current_hit()
-        text = "" if hit is None or hit.remark is None else tr("{text:title}", text=hit.remark)
-        if hit is not None and hit.article is not None:
-            text = tr("{remark}. To remove it, select it with the arrow keys or Tab, and press Delete.", remark=text)
-        show_text(self.hint, text)
+        self.hint.setVisible(hit is not None and hit.article is not None)
 
     def _add_current_hit(self) -> None:
         session = self._session
