@@ -103,6 +103,11 @@ def test_a_single_hit_is_read_like_the_whole_list(tmp_path):
     assert (hit.row.used_mark, hit.currency) == (printer.used_mark, "USD") == ("Refurbished", "USD")
 
 
+def test_a_line_break_in_a_description_becomes_a_space(tmp_path):
+    catalogue = catalogue_with(write_list(tmp_path, ['A-1;"Laser\nprinter";200'], "Part;Description;Cost"))
+    assert hits_of(catalogue, "printer")[0].description == "Laser printer"
+
+
 def test_included_tax_is_taken_off_a_hit(tmp_path):
     path = write_list(tmp_path, ["A-1;Printer;238,00"], "Part;Description;Cost incl. VAT")
     catalogue = catalogue_with(path, mapping=PriceMapping(tax_percent=Decimal(19)))

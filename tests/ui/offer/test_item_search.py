@@ -54,7 +54,7 @@ def test_a_row_is_found_added_saved_and_removed_again(open_window, tmp_path):
     search = menu.search
     assert menu.focusWidget() is search.field
     assert all(widget.accessibleName() for widget in (search.field, search.table))
-    press(person, Qt.Key.Key_Down)
+    press(person, "x", Qt.Key.Key_Backspace, Qt.Key.Key_Down)
     assert menu.activeAction() is menu.propose_action
     press(person, *"forti")
     assert shown_hits(menu) == ["FG-120G", "FG-120G-UTP", "FG-120G"]

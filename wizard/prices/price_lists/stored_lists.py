@@ -55,7 +55,7 @@ class StoredList:
     def item_fields(self, row: PriceRow) -> dict[str, Any]:
         """Return the fields of the custom item for a row, with amounts in the row's currency."""
         return {
-            "text": product_name(row).strip() or row.part,
+            "text": " ".join(product_name(row).split()) or row.part,
             "group": "other",
             "services": (),
             # The supplier's own number is left out, because the customer sees this one.

@@ -93,6 +93,8 @@ class AddItemMenu(QMenu):
             if action is not self._search_action:
                 applies = action.data() not in ACCESSORIES or action.data() in lacking
                 action.setVisible(applies and not self.search.is_searching)
+        if self.isVisible():  # Hiding entries makes the menu forget where the arrow keys start.
+            self.setActiveAction(self._search_action)
 
     def _fit_to_search(self) -> None:
         # A menu measures its entries again only when an action has changed.
