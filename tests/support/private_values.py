@@ -3,6 +3,7 @@
 import re
 from decimal import Decimal
 from functools import cache
+from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import NamedTuple, get_args
 
@@ -13,15 +14,20 @@ from tests.support.days import DAY
 from tests.support.deals import Deal
 from tests.support.offers.secrets import amount_spellings, extract_all_texts
 from tests.support.paths import ROOT
+from tests.support.prices.article_lists import catalogue_with, write_list
 from wizard.flow.sizing import Sizer
 from wizard.model.inputs.project import Project
-from wizard.model.parts.catalogue import Price
+from wizard.model.parts.catalogue import Price, SavedArticle
+from wizard.model.parts.price_mapping import PriceMapping
 from wizard.offer.items.position_edits import change_group, change_position
 from wizard.persistence.catalogues import bundled_catalogue
 from wizard.persistence.project_changes import change_project
 from wizard.persistence.projects import read_project
 from wizard.persistence.rulebook import bundled_rulebook
+from wizard.prices.catalogue.saved_articles import with_articles
 from wizard.prices.price_lists.price_list_import import with_prices
+from wizard.prices.search.hits import find_hits
+from wizard.prices.search.picking import pick_hit
 
 SELLER = "the seller's internal costing"
 CUSTOMER = "the customer's documents"
@@ -82,6 +88,8 @@ PRIVATE_VALUES = {
 }
 """The fields of a project that are not listed here are in ``tests/data/public_fields.txt``."""
 REQUIREMENT = "ISO 27001"
+UNOFFERED = "MarkedStock"
+"""The mark of a stored row and of a saved article that no offer has. They stay in the catalogue, so no file has it."""
 
 
 def field_name(record, name):
@@ -119,7 +127,9 @@ def marks_in(texts):
 
 def marks_in_file(path):
     """Return the private values anywhere in a file, with its attachments and hidden sheets."""
-    return marks_in(extract_all_texts(path.name, path.read_bytes()))
+    texts = list(extract_all_texts(path.name, path.read_bytes()))
+    assert not has_stored_stock(texts), path.name
+    return marks_in(texts)
 
 
 @cache
@@ -129,7 +139,19 @@ def marked_sizer():
     prices = {
         part.id: part.price.model_copy(update=marks | {"list_net": part.price.net}) for part in catalogue.parts.values()
     }
-    return Sizer(with_prices(catalogue, prices, "Autumn prices"), bundled_rulebook())
+    catalogue = with_prices(catalogue, prices, "Autumn prices")
+    with TemporaryDirectory() as folder:
+        rows = [f"A-1;{UNOFFERED};{COST}", f"A-2;Rack;{COST}"]
+        path = write_list(Path(folder), rows, "Part;Description;Cost", "MarkedSupplier.csv")
+        catalogue = catalogue_with(path, catalogue, PriceMapping(markup_percent=MARGIN))
+    article = SavedArticle(item={"id": "article-1", "text": UNOFFERED, "purchase_net": str(COST)}, currency="EUR")
+    return Sizer(with_articles(catalogue, [article]), bundled_rulebook())
+
+
+def has_stored_stock(texts):
+    """Return whether some texts have the catalogue's stored rows, packed or not, or its saved article."""
+    (mapping,) = marked_sizer().catalogue.price_lists
+    return any(UNOFFERED in text or mapping.rows[:40] in text for text in texts)
 
 
 @cache
@@ -144,6 +166,9 @@ def marked_project():
     switch = next(line for line in deal.offer.lines if line.group == "network")
     deal.apply(change_position(deal.project, switch, purchase_net=COST, markup_percent=MARGIN, **sources))
     deal.apply(change_group(deal.project, "backup", margin_percent=MARGIN))
+    catalogue = marked_sizer().catalogue
+    (rack,) = find_hits(catalogue, "rack", deal.project.offer, DAY).hits
+    deal.apply(pick_hit(deal.project, catalogue, rack))
     (price,) = deal.project.offer.server_prices
     marked_price = price.model_copy(
         update={

@@ -21,6 +21,7 @@ from tests.support.private_values import (
     SELLER,
     SUPPLIER,
     field_name,
+    has_stored_stock,
     marked_project,
     marked_sizer,
     marks_in,
@@ -110,6 +111,8 @@ def test_every_private_field_is_marked():
     price = next(iter(marked_sizer().catalogue.parts.values())).price
     assert private_fields() <= {*marked_fields(marked_project()), *marked_fields(price)}
     assert marks_in([project_text(marked_project())]) == PRIVATE_VALUES.keys()
+    assert has_stored_stock([marked_sizer().catalogue.model_dump_json()])
+    assert not has_stored_stock([project_text(marked_project())])
 
 
 @pytest.mark.slow
