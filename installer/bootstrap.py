@@ -38,8 +38,7 @@ EXAMPLE_OUT = ROOT / "build" / "example-quote"
 RUNTIME_LOCK = "requirements.lock"
 DEV_LOCK = "requirements-dev.lock"  # contains all of RUNTIME_LOCK
 # as in pyproject.toml; a test compares them
-MIN_PYTHON = (3, 11)
-MAX_PYTHON = (3, 15)
+PYTHON = (3, 15)
 MIN_MACOS = 15  # the locked pikepdf has no wheel for an older one, or for Intel Macs
 
 # System libraries that Qt's offscreen and xcb platforms load, each with its Debian package.
@@ -113,12 +112,11 @@ def print_status(text: str) -> None:
 def python_version_error(version: tuple[int, int]) -> str | None:
     """Return an error message if this Python version is unsupported, otherwise None."""
     actual = f"{version[0]}.{version[1]}"
-    oldest = f"{MIN_PYTHON[0]}.{MIN_PYTHON[1]}"
-    newest = f"{MAX_PYTHON[0]}.{MAX_PYTHON[1]}"
-    if version < MIN_PYTHON:
-        return f"Python {actual} is too old: Rackwright needs {oldest} to {newest}."
-    if version > MAX_PYTHON:
-        return f"Python {actual} is too new: the pinned Qt has no build for it; Rackwright needs {oldest} to {newest}."
+    needed = f"{PYTHON[0]}.{PYTHON[1]}"
+    if version < PYTHON:
+        return f"Python {actual} is too old: Rackwright needs {needed}."
+    if version > PYTHON:
+        return f"Python {actual} is too new: the pinned Qt has no build for it; Rackwright needs {needed}."
     return None
 
 

@@ -2,7 +2,7 @@
 """Regenerate the lock files from ``pyproject.toml``; needs ``uv`` (``pip install uv``) and network access.
 
 Locked versions are kept unless ``--upgrade`` is given. The files contain hashes but no index URL, and apply to every
-supported Python and operating system.
+operating system.
 """
 
 import subprocess
@@ -10,7 +10,7 @@ import sys
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parent.parent
-COMPILE_COMMAND = ("uv", "pip", "compile", "--quiet", "--generate-hashes", "--universal", "--python-version", "3.11")
+COMPILE_COMMAND = ("uv", "pip", "compile", "--quiet", "--generate-hashes", "--universal", "--python-version", "3.15")
 # Wheels only, as bootstrap.py installs them; no header, which would quote the machine's own command line.
 COMMON_OPTIONS = ("--only-binary", ":all:", "--no-header", "--no-emit-index-url", "--no-emit-find-links")
 # The distributable packages include everything, including the signature extra.

@@ -11,9 +11,7 @@ import gc
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import contextmanager
 from contextvars import ContextVar
-from typing import TypeVar
 
-T = TypeVar("T")
 _BATCH_SIZE = 250
 
 
@@ -43,7 +41,7 @@ def checkpoint_callback(callback: Callable[[], None]) -> Iterator[None]:
         _callback.reset(token)
 
 
-def with_checkpoints(items: Iterable[T]) -> Iterator[T]:
+def with_checkpoints[T](items: Iterable[T]) -> Iterator[T]:
     """Yield ``items`` with a checkpoint before each."""
     callback = _callback.get()
     for item in items:
@@ -51,7 +49,7 @@ def with_checkpoints(items: Iterable[T]) -> Iterator[T]:
         yield item
 
 
-def batches_with_checkpoints(items: tuple[T, ...]) -> Iterator[tuple[T, ...]]:
+def batches_with_checkpoints[T](items: tuple[T, ...]) -> Iterator[tuple[T, ...]]:
     """Yield ``items`` in batches small enough for a quick native call, with a checkpoint before each."""
     return with_checkpoints(items[start : start + _BATCH_SIZE] for start in range(0, len(items), _BATCH_SIZE))
 

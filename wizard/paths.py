@@ -1,7 +1,6 @@
 """The one check of what is at a user's path, which may be on a share that refuses access, has gone or hangs.
 
-``Path.exists``, ``is_file`` and ``is_dir`` do not suit such a path. Before Python 3.14 they raise for most errors, and
-from then on they report a refused file as missing.
+``Path.exists``, ``is_file`` and ``is_dir`` do not suit such a path. They report a refused file as missing.
 """
 
 from __future__ import annotations
@@ -71,11 +70,6 @@ def check_path(path: Path | str, *, timeout_seconds: float | None = None) -> Pat
         return answer.get(timeout=timeout_seconds)
     except Empty:
         return PathStatus("unreadable", _error_for(errno.ETIMEDOUT, path))
-
-
-def real_path(path: Path) -> Path:
-    """Return a path without symbolic links. Unlike ``Path.resolve``, it does not raise for a loop of links."""
-    return Path(os.path.realpath(path))
 
 
 def _read_status(path: Path | str) -> PathStatus:

@@ -13,7 +13,7 @@ from functools import partial
 from importlib import import_module
 from threading import Lock
 from time import monotonic
-from typing import TYPE_CHECKING, Any, Final, Protocol, TypeVar, cast
+from typing import TYPE_CHECKING, Any, Final, Protocol, cast
 
 from wizard.checkpoint import checkpoint, checkpoint_callback
 from wizard.traces import attach_trace
@@ -23,7 +23,6 @@ if TYPE_CHECKING:
 
     PipeEnd = Connection[Any, Any]
 
-T = TypeVar("T")
 ProgressCallback = Callable[[Any], None]
 WORKBOOK_READER_FLAG: Final = "--read-workbook"
 """First argument that makes a frozen build run as the workbook reader subprocess."""
@@ -41,11 +40,11 @@ class _WorkCancelled(BaseException):
 class TaskRunner(Protocol):
     """Runs a function, either in this process or in the worker process."""
 
-    def __call__(self, work: Callable[..., T], on_progress: ProgressCallback | None = None) -> T:
+    def __call__[T](self, work: Callable[..., T], on_progress: ProgressCallback | None = None) -> T:
         """Return the result of ``work``, which gets a progress callback as last argument if one is given."""
 
 
-def run_in_process(work: Callable[..., T], on_progress: ProgressCallback | None = None) -> T:
+def run_in_process[T](work: Callable[..., T], on_progress: ProgressCallback | None = None) -> T:
     """Run ``work`` in the current process."""
     return work() if on_progress is None else work(on_progress)
 
@@ -64,7 +63,7 @@ class WorkerProcess:
         """Start the process and import ``module`` in it, so that the first task need not wait."""
         self.run(partial(_preload_module, module))
 
-    def run(self, work: Callable[..., T], on_progress: ProgressCallback | None = None) -> T:
+    def run[T](self, work: Callable[..., T], on_progress: ProgressCallback | None = None) -> T:
         """Run ``work`` in the child process and return its result.
 
         Parameters
@@ -85,7 +84,7 @@ class WorkerProcess:
                 connection = self._ensure_started()
                 connection.send_bytes(_pickle_with_checkpoints((work, on_progress is not None)))
                 status, value = _await_result(connection, on_progress)
-            except (EOFError, OSError):
+            except EOFError, OSError:
                 self._connection = None
                 return run_in_process(work, on_progress)
         if status == "raised":
@@ -139,7 +138,7 @@ def _await_result(connection: PipeEnd, on_progress: ProgressCallback | None) -> 
             if status != "told" or on_progress is None:
                 return status, value
             on_progress(value)
-    except (EOFError, OSError):
+    except EOFError, OSError:
         raise
     except BaseException:
         connection.send_bytes(_STOP)

@@ -12,12 +12,10 @@ jobs:
   all-tests:
     runs-on: ubuntu-24.04
     container:
-      image: python:3.11-bookworm
+      image: python:3.15-bookworm
       # The Corosync tests create network namespaces.
       options: --privileged
     timeout-minutes: 150
-    env:
-      RACKWRIGHT_PYTHON: python3
     steps:
       - uses: actions/checkout@v5
         with:

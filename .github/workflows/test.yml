@@ -12,12 +12,8 @@ jobs:
   test:
     runs-on: ubuntu-24.04
     # As root on Debian, the command installs the system libraries that it needs.
-    container: python:${{ matrix.python }}-bookworm
+    container: python:3.15-bookworm
     timeout-minutes: 45
-    strategy:
-      fail-fast: false
-      matrix:
-        python: ["3.11", "3.15"]
     steps:
       - uses: actions/checkout@v5
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"

@@ -11,7 +11,7 @@ import tomllib
 from pathlib import Path
 from typing import Final
 
-from installer.bootstrap import MAX_PYTHON, MIN_PYTHON, QT_LIBRARIES, run_logged
+from installer.bootstrap import PYTHON, QT_LIBRARIES, run_logged
 from installer.packages import contents
 
 _FILES: Final = Path(__file__).parent / "files"
@@ -45,7 +45,7 @@ def stage_files() -> Path:
     home = root / _INSTALL_DIR
     library = root / _INSTALL_DIR / "lib" / "python3" / "site-packages"
     library.mkdir(parents=True)
-    pythons = [f"{MIN_PYTHON[0]}.{minor}" for minor in range(MIN_PYTHON[1], MAX_PYTHON[1] + 1)]
+    pythons = [f"{PYTHON[0]}.{minor}" for minor in range(PYTHON[1], PYTHON[1] + 1)]
     for python in pythons:
         contents.unpack_wheels(
             contents.fetch_wheels(contents.runtime_package_names(), contents.LINUX_PLATFORMS, python), library
@@ -72,9 +72,9 @@ def stage_files() -> Path:
 
 
 def _control_file_text(size_kib: int) -> str:
-    first_unsupported = f"{MAX_PYTHON[0]}.{MAX_PYTHON[1] + 1}"
+    first_unsupported = f"{PYTHON[0]}.{PYTHON[1] + 1}"
     libraries = [f"{name}t64 | {name}" if name == "libglib2.0-0" else name for name in QT_LIBRARIES.values()]
-    depends = ["python3 (>= {}.{})".format(*MIN_PYTHON), f"python3 (<< {first_unsupported})", *libraries]
+    depends = ["python3 (>= {}.{})".format(*PYTHON), f"python3 (<< {first_unsupported})", *libraries]
     fields = {
         "Package": "rackwright",
         "Version": contents.program_version(),

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from dataclasses import dataclass
-from typing import Any, TypeVar
+from typing import Any
 
 from PySide6.QtCore import QEventLoop, QTimer
 from PySide6.QtWidgets import QApplication
@@ -20,9 +20,6 @@ from wizard.ui.widgets.graphics.preview import PdfPreview
 from wizard.ui.widgets.tables.table import RowsTable
 
 _OBSERVE_MS = scaled(250, 1)
-
-
-_Page = TypeVar("_Page", bound=Page)
 
 
 @dataclass
@@ -62,7 +59,7 @@ class ActionTimer:
             QApplication.processEvents(QEventLoop.ProcessEventsFlag.AllEvents, 20)
         wait_for_sizing(window)
 
-    def page_at(self, step: StepId, kind: type[_Page]) -> _Page:
+    def page_at[PageT: Page](self, step: StepId, kind: type[PageT]) -> PageT:
         """Go to a step and return its page."""
         self.window.view.go_to_step(step)
         self.rest()

@@ -72,7 +72,7 @@ def test_guests_of_one_sheet(benchmark: Any, tmp_path: Path, guests: int) -> Non
     )
 
     def baseline() -> None:
-        CalamineWorkbook.from_path(str(path)).get_sheet_by_name("vInfo").to_python()
+        CalamineWorkbook.from_path(str(path)).get_sheet_by_name("vInfo", load_merged_cells=False).to_python()
 
     _compare_with_baseline(benchmark, lambda: read.import_files([path]), baseline)
 
@@ -90,7 +90,7 @@ def test_guests_of_a_whole_export(benchmark: Any, tmp_path: Path) -> None:
     def baseline() -> None:
         book = CalamineWorkbook.from_path(str(path))
         for name in book.sheet_names:
-            book.get_sheet_by_name(name).to_python()
+            book.get_sheet_by_name(name, load_merged_cells=False).to_python()
 
     _compare_with_baseline(benchmark, lambda: read.import_files([path]), baseline)
 
@@ -107,7 +107,7 @@ def test_guests_of_a_plain_list(benchmark: Any, tmp_path: Path, width: int) -> N
     path = books.write_workbook(tmp_path / "list.xlsx", {"VMs": [header, *rows]})
 
     def baseline() -> None:
-        CalamineWorkbook.from_path(str(path)).get_sheet_by_name("VMs").to_python()
+        CalamineWorkbook.from_path(str(path)).get_sheet_by_name("VMs", load_merged_cells=False).to_python()
 
     _compare_with_baseline(benchmark, lambda: read.import_files([path]), baseline)
 

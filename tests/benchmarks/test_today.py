@@ -55,7 +55,10 @@ def vm_values(index):
 def export(tmp_path_factory):
     vms = list(map(vm_values, range(scaled(10_000, 30))))
     rows = {
-        name: [headings, *(list(map(vm.get, headings, guest_row(headings, index))) for index, vm in enumerate(vms))]
+        name: [
+            headings,
+            *(list(map(vm.get, headings, guest_row(headings, index), strict=False)) for index, vm in enumerate(vms)),
+        ]
         for name, headings in SHEETS.items()
     }
     rows["vHost"] = [["Host", "Datacenter", "Cluster", "CPU Model", "# CPU", "# Cores", "# Memory", "CPU usage %"]]

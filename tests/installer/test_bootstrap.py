@@ -14,8 +14,6 @@ import pytest
 
 ROOT = Path(__file__).resolve().parents[2]
 LOCKS = ("requirements.lock", "requirements-dev.lock")
-# The pin is duplicated here on purpose: newer versions abort on Python 3.11.
-QT_VERSION = "6.12.1"
 
 
 def load_bootstrap() -> ModuleType:
@@ -279,9 +277,7 @@ def test_ceph_is_installed_only_in_ci_and_without_its_services(boot, as_user, mo
     assert not policy.exists()
 
 
-@pytest.mark.parametrize(
-    ("version", "word"), [((3, 10), "too old"), ((3, 11), None), ((3, 15), None), ((3, 16), "too new")]
-)
+@pytest.mark.parametrize(("version", "word"), [((3, 14), "too old"), ((3, 15), None), ((3, 16), "too new")])
 def test_unsupported_python_version_is_reported(boot: ModuleType, version: tuple[int, int], word: str | None) -> None:
     error = boot.python_version_error(version)
     assert (error is None) if word is None else (word in error)
@@ -434,7 +430,7 @@ def test_ci_runs_the_quick_and_the_slow_tests(tmp_path, failing, status, runs):
     python = tmp_path / "python3"
     python.write_text(f'#!/bin/sh\nshift\necho "$*" >>"{calls}"\n[ "$*" != "{failing}" ]\n', encoding="utf-8")
     python.chmod(0o755)
-    environment = {**os.environ, "RACKWRIGHT_PYTHON": str(python)}
+    environment = {**os.environ, "PATH": f"{tmp_path}{os.pathsep}{os.environ['PATH']}"}
     assert subprocess.run([ROOT / ".ci" / "run"], env=environment, check=False).returncode == status
     assert calls.read_text(encoding="utf-8").splitlines() == ["test", "test --slow"][:runs]
 
@@ -480,19 +476,11 @@ def test_development_lock_contains_the_runtime_lock() -> None:
     assert any(pin.startswith("hatchling==") for pin in runtime)
 
 
-def test_qt_pin_is_the_same_everywhere() -> None:
-    project = tomllib.loads((ROOT / "pyproject.toml").read_text(encoding="utf-8"))["project"]
-    assert f"PySide6-Essentials=={QT_VERSION}" in project["dependencies"]
-    for lock in LOCKS:
-        assert re.search(
-            rf"(?m)^pyside6-essentials=={re.escape(QT_VERSION)} \\$", (ROOT / lock).read_text(encoding="utf-8")
-        )
-
-
 def test_supported_python_versions_match_pyproject(boot: ModuleType) -> None:
     project = tomllib.loads((ROOT / "pyproject.toml").read_text(encoding="utf-8"))["project"]
-    after_newest = (boot.MAX_PYTHON[0], boot.MAX_PYTHON[1] + 1)
-    assert project["requires-python"] == ">={}.{},<{}.{}".format(*boot.MIN_PYTHON, *after_newest)
+    assert (ROOT / ".python-version").read_text(encoding="utf-8") == "{}.{}\n".format(*boot.PYTHON)
+    after_newest = (boot.PYTHON[0], boot.PYTHON[1] + 1)
+    assert project["requires-python"] == ">={}.{},<{}.{}".format(*boot.PYTHON, *after_newest)
 
 
 def test_bundled_fonts_can_be_embedded_and_have_their_licence() -> None:

@@ -74,7 +74,7 @@ def share_with(path, user, kind="access"):
     stored = struct.pack("<I", 2) + b"".join(struct.pack("<HHI", *entry) for entry in entries)
     try:
         os.setxattr(path, f"system.posix_acl_{kind}", stored)
-    except (AttributeError, OSError):
+    except AttributeError, OSError:
         pytest.skip("needs a file system with access lists")
 
 

@@ -55,7 +55,7 @@ def contains_stored_values(current, stored):
         compared = {key: value for key, value in stored.items() if key not in ("kept_for", "warning")}
         return all(key in current and contains_stored_values(current[key], value) for key, value in compared.items())
     if isinstance(stored, list):
-        return len(current) == len(stored) and all(map(contains_stored_values, current, stored))
+        return len(current) == len(stored) and all(map(contains_stored_values, current, stored, strict=True))
     return current == stored
 
 

@@ -39,7 +39,7 @@ def read_value(path: str, text: str) -> object:
         return text
     try:
         return json.loads(text)
-    except (ValueError, RecursionError):
+    except ValueError, RecursionError:
         return text
 
 

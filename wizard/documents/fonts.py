@@ -104,7 +104,7 @@ def _register_system_font(path: Path, index: int) -> str | None:
     name = f"System-{hashlib.sha256(f'{path.name}:{index}'.encode(errors='replace')).hexdigest()[:10]}"
     try:
         pdfmetrics.registerFont(TTFont(name, str(path), subfontIndex=index))
-    except (TTFError, OSError, ValueError, LookupError, struct.error):
+    except TTFError, OSError, ValueError, LookupError, struct.error:
         return None
     return name
 

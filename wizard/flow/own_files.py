@@ -10,7 +10,7 @@ from collections.abc import Callable
 from dataclasses import dataclass, replace
 from pathlib import Path
 from threading import RLock
-from typing import TYPE_CHECKING, Generic, Literal, NamedTuple, TypeVar
+from typing import TYPE_CHECKING, Literal, NamedTuple
 
 from wizard.model.inputs.offer_terms import EMPTY_PARTICULARS, Particulars
 from wizard.model.values.faults import UNREADABLE, FileFault
@@ -32,7 +32,6 @@ if TYPE_CHECKING:
     from wizard.model.results.assessment import Assessment
     from wizard.model.results.change_pricing import Depth
 
-_Content = TypeVar("_Content")
 _DAMAGED_SETTINGS = Text("Your settings could not be read: {path}")
 
 
@@ -62,16 +61,16 @@ def _selected_version(setting: str, version_of: Callable[[Path], str]) -> Stored
         return None
     try:
         return StoredVersion(Path(selected), version_of(Path(selected)))
-    except (OSError, ValueError):  # Reading the content reports the reason.
+    except OSError, ValueError:  # Reading the content reports the reason.
         return StoredVersion(Path(selected), "")
 
 
 @dataclass(frozen=True, slots=True)
-class _Reading(Generic[_Content]):
+class _Reading[Content]:
     """The outcome of one attempt to read the selected file."""
 
     selected: StoredVersion | None
-    content: _Content
+    content: Content
     origin: StoredVersion | None
     """The version that the content comes from; None for the program's default."""
     fault: FileFault | None = None
@@ -89,34 +88,34 @@ class _Reading(Generic[_Content]):
 
 
 @dataclass(frozen=True, slots=True)
-class _Update(Generic[_Content]):
+class _Update[Content]:
     """A new reading, which may replace only the one that was current when it began."""
 
-    reading: _Reading[_Content]
-    before: _Reading[_Content] | None
+    reading: _Reading[Content]
+    before: _Reading[Content] | None
     generation: int
 
 
-class LoadedFile(Generic[_Content]):
+class LoadedFile[Content]:
     """The content of a file that the settings select. It is read on first use, which may be in any thread."""
 
-    def __init__(self, locate: Callable[[], StoredVersion | None], read: Callable[[Path | None], _Content]) -> None:
+    def __init__(self, locate: Callable[[], StoredVersion | None], read: Callable[[Path | None], Content]) -> None:
         """``read`` returns the program's default for None."""
         self._locate = locate
         self._read = read
         self._lock = RLock()
         self._generation = 0
-        self.last: _Reading[_Content] | None = None
+        self.last: _Reading[Content] | None = None
         """The last attempt, or None before the first use."""
 
-    def reading(self) -> _Reading[_Content]:
+    def reading(self) -> _Reading[Content]:
         """Return the last attempt, making the first if necessary."""
         with self._lock:
             if self.last is None:
                 self.last = self._attempt(self._locate(), None)
             return self.last
 
-    def content(self) -> _Content:
+    def content(self) -> Content:
         """Return what was read last."""
         return self.reading().content
 
@@ -126,7 +125,7 @@ class LoadedFile(Generic[_Content]):
             self._generation += 1
             self.last = None
 
-    def look(self) -> _Update[_Content] | None:
+    def look(self) -> _Update[Content] | None:
         """Read the file if it may have changed, without using it yet. It holds no lock, since a share may hang."""
         generation = self._generation
         before = self.last
@@ -139,7 +138,7 @@ class LoadedFile(Generic[_Content]):
             return None
         return _Update(self._attempt(selected, before), before, generation)
 
-    def take_up(self, update: _Update[_Content] | None) -> bool:
+    def take_up(self, update: _Update[Content] | None) -> bool:
         """Use what ``look`` has read, and return whether it replaces other content."""
         # Another thread holds the lock only for the first use, whose reading is as new as this one.
         if update is None or not self._lock.acquire(blocking=update.before is not None):
@@ -152,7 +151,7 @@ class LoadedFile(Generic[_Content]):
             self._lock.release()
         return update.before is not None and update.reading.source != update.before.source
 
-    def _attempt(self, selected: StoredVersion | None, before: _Reading[_Content] | None) -> _Reading[_Content]:
+    def _attempt(self, selected: StoredVersion | None, before: _Reading[Content] | None) -> _Reading[Content]:
         if selected is None:
             return _Reading(None, self._read(None), None)
         try:

@@ -5,9 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, replace
 from enum import StrEnum
-from typing import TYPE_CHECKING, Final, TypeVar
-
-from pydantic import BaseModel
+from typing import TYPE_CHECKING, Final
 
 from wizard.engine.requirements.guests import summarise_guests
 from wizard.engine.requirements.size_doubts import SIZE_DOUBT_RULES, find_huge_vm
@@ -32,7 +30,6 @@ from wizard.project.site_layout import (
 if TYPE_CHECKING:
     from wizard.model.results.assessment import Assessment
 
-_Model = TypeVar("_Model", bound=BaseModel)
 _USAGE_PATHS = ("workload.size_by", "workload.reserve_percent", "workload.shrink_memory")
 
 

@@ -163,7 +163,7 @@ def average_rates(vms: Sequence[SourceVm]) -> dict[str, int | Fraction | None]:
 
 
 def _build_group(profile: GroupProfile, disk: int, members: Sequence[SourceVm], namer: _GroupNamer) -> GuestGroup:
-    fields = profile._asdict() | {
+    fields: dict[str, Any] = profile._asdict() | {
         "name": namer.name(profile._replace(load_class=None), disk, members),
         "count": len(members),
         "disk": disk,

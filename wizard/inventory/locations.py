@@ -16,7 +16,7 @@ from wizard.model.inputs.stored_inventory import (
     StoredInventory,
 )
 from wizard.model.labels.names import join_texts
-from wizard.model.parts.servers import Datastore, Equipment, Server, server_model
+from wizard.model.parts.servers import Datastore, Server, server_model
 from wizard.model.values.faults import InputFault
 from wizard.model.values.text import Text
 
@@ -103,7 +103,7 @@ def planned_datastores(inventory: StoredInventory, places: Mapping[Location, Pla
     return tuple(planned)
 
 
-def _at_sites(
+def _at_sites[Equipment: (Server, Datastore)](
     equipment: Iterable[tuple[Location, Equipment]], inventory: StoredInventory, places: Mapping[Location, Place]
 ) -> Iterator[Equipment]:
     excluded = {place.location for place in inventory.choices.excluded}

@@ -9,6 +9,7 @@ from difflib import get_close_matches
 from fractions import Fraction
 from functools import cache, partial
 from pathlib import Path
+from tomllib import TOMLDecodeError
 from typing import Any
 
 from pydantic import ValidationError
@@ -93,7 +94,6 @@ _KEY_SYNONYMS = {
 """Words that people write for a key although they do not resemble it."""
 _SIMILARITY_CUTOFF = 0.8  # minimum similarity for suggesting a key at another level
 _LETTER_CODE_PATTERN = re.compile(r"\^\[A-Z\]\{(\d+)\}\$")
-_TOML_PLACE = re.compile(r"line (\d+), column (\d+)\)$")
 _DIGIT = re.compile(r"\d")
 _HUGE_EXPONENT = re.compile(r"\s*[+-]?[\d._]+[eE][+-]?\d{4,}\s*")
 
@@ -148,12 +148,13 @@ def format_json_value(value: object) -> str | Text:
     return sanitise_line(str(value), MAX_SHOWN_CHARACTERS)
 
 
-def describe_toml_error(error: ValueError) -> Text:
-    """Return where a TOML file is invalid. Before Python 3.14, only the parser's message has that place."""
-    place = _TOML_PLACE.search(str(error))
-    if place is None:
+def describe_toml_error(error: TOMLDecodeError) -> Text:
+    """Return where a TOML file is invalid."""
+    if error.pos >= len(error.doc):
         return Text("is not valid TOML: its last entry is incomplete")
-    return Text("is not valid TOML: check line {line}, column {column}", line=place[1], column=place[2])
+    return Text(
+        "is not valid TOML: check line {line}, column {column}", line=str(error.lineno), column=str(error.colno)
+    )
 
 
 def quote_names(names: Iterable[object]) -> str:

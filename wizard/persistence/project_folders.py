@@ -118,7 +118,7 @@ def read_summary(path: Path, *, known_project: bool = False) -> ProjectSummary |
         summary = replace(summary, status="missing")
     except PermissionError:
         summary = replace(summary, status="refused")
-    except (OSError, FileFault, ValueError, OverflowError, LookupError, TypeError, AttributeError):
+    except OSError, FileFault, ValueError, OverflowError, LookupError, TypeError, AttributeError:
         pass  # the content is not validated, so a value of the wrong type can raise any of these
     return summary if known_project else None
 

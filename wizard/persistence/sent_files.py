@@ -24,7 +24,7 @@ from wizard.model.inputs.offer_terms import SentFile
 from wizard.model.inputs.project import Project, Revision
 from wizard.model.values.faults import FileFault, describe_os_error
 from wizard.model.values.text import Text
-from wizard.paths import check_path, real_path
+from wizard.paths import check_path
 from wizard.persistence.faults import SaveFault
 from wizard.persistence.files import flush_folder, read_bytes, replace_file, write_files
 from wizard.persistence.projects import read_project, write_project
@@ -41,7 +41,7 @@ _JOURNAL_GLOB: Final = ".rackwright-*.part"
 def revision_archive_folder(path: Path, revision: Revision) -> Path:
     """Return a revision's archive folder, given the project file; different files get a different folder."""
     digest = sha256("".join(file.sha256 for file in revision.files).encode()).hexdigest()
-    return real_path(path).parent / ARCHIVE_FOLDER / f"{revision.date}_Rev{revision.label}_{digest[:8]}"
+    return path.resolve().parent / ARCHIVE_FOLDER / f"{revision.date}_Rev{revision.label}_{digest[:8]}"
 
 
 # --- sending ----------------------------------------------------------------------------------------------------------
@@ -161,7 +161,7 @@ def recover_interrupted_send(path: Path, project: Project) -> None:
 
     Anything that fails now is retried the next time.
     """
-    archive = real_path(path).parent / ARCHIVE_FOLDER
+    archive = path.resolve().parent / ARCHIVE_FOLDER
     recorded = {revision_archive_folder(path, revision): revision for revision in project.revisions}
     # A colleague's folders may be unreadable, which must not prevent the project from opening.
     with _RECOVERY_LOCK, suppress(OSError):
@@ -194,7 +194,7 @@ def _read_journal(journal: Path) -> tuple[str, str]:
     """Return the project name and output folder from a journal file; empty strings if it is incomplete."""
     try:
         name, directory = json.loads(journal.read_bytes())
-    except (OSError, ValueError):
+    except OSError, ValueError:
         return "", ""
     return str(name), str(directory)
 

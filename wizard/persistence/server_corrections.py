@@ -50,6 +50,6 @@ def _is_unedited(server: Platform, field: str, earlier_values: list[Any]) -> boo
 
 @cache
 def _earlier_data() -> Mapping[str, Mapping[str, list[Any]]]:
-    data: dict[str, dict[str, list[Any]]]
-    data = json.loads((asset_folder(AssetKind.RESOURCES) / "earlier_server_data.json").read_bytes())
+    path = asset_folder(AssetKind.RESOURCES) / "earlier_server_data.json"
+    data: dict[str, dict[str, list[Any]]] = json.loads(path.read_bytes())
     return data

@@ -33,7 +33,7 @@ def take_record(fields: dict[str, Any]) -> ShownDesign | None:
         if stored_digest != _digest(fields, record):
             return None
         return ShownDesign.model_validate(record)
-    except (ValidationError, ValueError, RecursionError):
+    except ValidationError, ValueError, RecursionError:
         return None
 
 

@@ -57,7 +57,7 @@ def file_version(path: Path) -> str:
     """
     try:
         return content_version(path.read_bytes())
-    except (FileNotFoundError, NotADirectoryError):
+    except FileNotFoundError, NotADirectoryError:
         return ""
 
 

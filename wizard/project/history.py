@@ -4,33 +4,30 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from dataclasses import dataclass, replace
-from typing import Generic, TypeVar
 
 from wizard.model.values.text import Text
 
-_Value = TypeVar("_Value")
-
 
 @dataclass(frozen=True, slots=True)
-class UndoStep(Generic[_Value]):
+class UndoStep[Value]:
     """One undo step. ``key`` identifies the field, so that consecutive typing in it is undone at once."""
 
-    before: _Value
-    after: _Value
+    before: Value
+    after: Value
     name: Text
     key: str | None
 
 
-class UndoHistory(Generic[_Value]):
+class UndoHistory[Value]:
     """The current value with its undo and redo stacks."""
 
-    def __init__(self, value: _Value) -> None:
+    def __init__(self, value: Value) -> None:
         self._value = value
-        self._saved: _Value | None = value
-        self._undo_stack: list[UndoStep[_Value]] = []
-        self._redo_stack: list[UndoStep[_Value]] = []
+        self._saved: Value | None = value
+        self._undo_stack: list[UndoStep[Value]] = []
+        self._redo_stack: list[UndoStep[Value]] = []
         self._sealed = True
-        self._notes: dict[int, tuple[_Value, object]] = {}
+        self._notes: dict[int, tuple[Value, object]] = {}
         """By the identity of their value, which is held so that no other object can get it."""
 
     @property
@@ -45,12 +42,12 @@ class UndoHistory(Generic[_Value]):
         self._notes = {key: noted for key, noted in self._notes.items() if key in in_use}
         self._notes[id(self._value)] = (self._value, note)
 
-    def _values(self) -> tuple[_Value, ...]:
+    def _values(self) -> tuple[Value, ...]:
         steps = (*self._undo_stack, *self._redo_stack)
         return (self._value, *(step.before for step in steps), *(step.after for step in steps))
 
     @property
-    def value(self) -> _Value:
+    def value(self) -> Value:
         """The current value."""
         return self._value
 
@@ -70,7 +67,7 @@ class UndoHistory(Generic[_Value]):
         return len(self._undo_stack)
 
     @property
-    def value_before(self) -> _Value | None:
+    def value_before(self) -> Value | None:
         """The value that undoing would return to."""
         return self._undo_stack[-1].before if self._undo_stack else None
 
@@ -79,7 +76,7 @@ class UndoHistory(Generic[_Value]):
         """Name of the next change to redo."""
         return self._redo_stack[-1].name if self._redo_stack else None
 
-    def record_change(self, value: _Value, name: Text, key: str | None = None) -> bool:
+    def record_change(self, value: Value, name: Text, key: str | None = None) -> bool:
         """Make ``value`` the current one; consecutive changes with the same ``key`` become one step.
 
         Returns whether anything changed.
@@ -95,7 +92,7 @@ class UndoHistory(Generic[_Value]):
         self._redo_stack.clear()
         return True
 
-    def start_of_step(self, key: str | None) -> _Value:
+    def start_of_step(self, key: str | None) -> Value:
         """Return the value to which undoing would return after a change with this key."""
         return self._undo_stack[-1].before if self._continues_step(key) else self._value
 
@@ -110,7 +107,7 @@ class UndoHistory(Generic[_Value]):
         self._sealed = True
         return True
 
-    def rewrite(self, update: Callable[[_Value], _Value]) -> None:
+    def rewrite(self, update: Callable[[Value], Value]) -> None:
         """Apply a permanent update to the current value and to every undo and redo step."""
         # Neighbouring steps must keep sharing one object, because ``dirty`` compares by identity.
         updated = {id(value): update(value) for value in self._values()}
@@ -120,14 +117,14 @@ class UndoHistory(Generic[_Value]):
         for stack in (self._undo_stack, self._redo_stack):
             stack[:] = [replace(step, before=updated[id(step.before)], after=updated[id(step.after)]) for step in stack]
 
-    def substitute(self, value: _Value) -> None:
+    def substitute(self, value: Value) -> None:
         """Let another form of the current value take its place. That is no change, so a saved value stays saved."""
         current = self._value
         self.rewrite(lambda stored: value if stored is current else stored)
         if self._saved is current:
             self._saved = value
 
-    def record_decision(self, copy: _Value, name: Text) -> None:
+    def record_decision(self, copy: Value, name: Text) -> None:
         """Add a step with a note of its own. ``copy`` may equal the current value, but is another object."""
         self._undo_stack.append(UndoStep(self._value, copy, name, None))
         self._value = copy
@@ -158,7 +155,7 @@ class UndoHistory(Generic[_Value]):
         self._sealed = True
         return True
 
-    def mark_saved(self, value: _Value | None = None) -> None:
+    def mark_saved(self, value: Value | None = None) -> None:
         """Mark a value as saved, by default the current one."""
         self._saved = self._value if value is None else value
         self._sealed = True

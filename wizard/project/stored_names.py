@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from functools import partial
-from typing import TypeVar
 
 from wizard.model.inputs.answers import with_answers
 from wizard.model.inputs.design_parts import DesignPart
@@ -22,13 +21,11 @@ from wizard.model.inputs.stored_inventory import (
 )
 from wizard.model.parts.renaming import Renamer, rename_configuration, rename_server, renamed_place
 
-_Owner = TypeVar("_Owner", Project, Existing, DesignOption, UnnamedDesign)
-
 
 def rename_stored_hardware(project: Project, rename: Renamer) -> Project:
     """Rename the sites and servers in the delivered hardware, the fixed hardware and the options."""
 
-    def renamed(owner: _Owner) -> _Owner:
+    def renamed[Owner: (Project, Existing, DesignOption, UnnamedDesign)](owner: Owner) -> Owner:
         if owner.configuration is None:
             return owner
         hardware = rename_configuration(owner.configuration, rename)

@@ -2,15 +2,11 @@
 
 from __future__ import annotations
 
-from typing import TypeVar
-
 from pydantic import BaseModel
 
 from wizard.model.inputs.project import Project
 from wizard.model.inputs.revisions import is_unchanged_since_sent
 from wizard.model.parts.warranty import parse_warranty
-
-_Model = TypeVar("_Model", bound=BaseModel)
 
 
 def is_text_edit(before: Project, after: Project) -> bool:
@@ -26,6 +22,6 @@ def is_text_edit(before: Project, after: Project) -> bool:
     return after.model_copy(update=texts) == before and not any(map(is_unchanged_since_sent, (before, after)))
 
 
-def _with_texts_of(source: _Model, target: _Model) -> _Model:
+def _with_texts_of[Model: BaseModel](source: Model, target: Model) -> Model:
     names = (name for name, field in type(target).model_fields.items() if field.annotation is str)
     return target.model_copy(update={name: getattr(source, name) for name in names})

@@ -11,7 +11,7 @@ from collections.abc import Iterable
 from contextlib import suppress
 from dataclasses import dataclass
 from datetime import date
-from typing import Any, Final, TypeVar
+from typing import Any, Final
 
 from pydantic import BaseModel
 
@@ -30,7 +30,6 @@ from wizard.project.house_standard import house_standard_of, with_house_standard
 from wizard.project.stored_hardware import with_kept_hardware, without_stored_hardware
 from wizard.sending.pseudonyms import rename_all
 
-_Model = TypeVar("_Model", bound=BaseModel)
 _VENDOR_FIELDS: Final = ("vendor", "contact", "address", "tax_number", "tax_name", "paper_size", "vat_percent")
 _DESIGN_FIELDS: Final = (
     "sites",
@@ -185,7 +184,7 @@ def _stated_values(model: BaseModel, names: Iterable[str]) -> dict[str, Any]:
     return {name: getattr(model, name) for name in names if getattr(model, name) != fields[name].default}
 
 
-def _copy_fields(model: _Model, names: Iterable[str], **values: Any) -> _Model:
+def _copy_fields[Model: BaseModel](model: Model, names: Iterable[str], **values: Any) -> Model:
     return type(model).model_validate(_stated_values(model, names) | values)
 
 

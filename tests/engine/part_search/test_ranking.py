@@ -56,7 +56,7 @@ def rank_offers(*offers, budget=None, pinned=None, lost=False, then=(), **pins):
         currency="EUR",
     ).with_pins(**pins)
     ranked = ranking.rank_designs(offers, enforced_limits(answers, bundled_rulebook()))
-    ranked = tuple(map(with_total_price, ranked, then)) if then else ranked
+    ranked = tuple(map(with_total_price, ranked, then, strict=False)) if then else ranked
     judged = tuple(ranking.apply_budget(offer, money) for offer in recommendation.explain_ranking(ranked, answers))
     chosen, why = recommendation.recommend_topology(judged, answers)
     return judged, chosen, str(why)

@@ -44,7 +44,7 @@ def edits_of(*edits, bill=BILL):
 )
 def test_a_total_is_divided_among_the_lines_without_a_quantity_of_their_own(quantities, sold):
     edits = edits_of(*({"key": key, "quantity": quantity} for key, quantity in quantities.items()))
-    assert list(map(sold_quantity, BILL, edits)) == sold
+    assert list(map(sold_quantity, BILL, edits, strict=True)) == sold
 
 
 @pytest.mark.parametrize(

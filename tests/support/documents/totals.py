@@ -40,7 +40,7 @@ def check_workbook(offer: Offer) -> None:
     assert tuple(evaluator.named(name) for name in TOTAL_CELL_NAMES) == offer_totals(offer)
     book = CalamineWorkbook.from_filelike(io.BytesIO(content))
     for sheet in {"Bill", "Options", "Order list", "Summary"} & set(book.sheet_names):
-        stored = book.get_sheet_by_name(sheet).to_python(skip_empty_area=False)
+        stored = book.get_sheet_by_name(sheet, load_merged_cells=False).to_python(skip_empty_area=False)
         for address, formula in evaluator.held(sheet).items():
             if isinstance(formula, str) and formula.startswith("="):
                 row, column = coordinate_to_tuple(address)

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from typing import TypeVar, cast
+from typing import cast
 
 from PySide6.QtCore import QEvent, QPoint, Qt
 from PySide6.QtGui import QKeyEvent, QKeySequence, QTextDocumentFragment
@@ -34,8 +34,6 @@ from wizard.ui.widgets.priced_list import PricedList
 from wizard.ui.widgets.results.figure_button import FigureButton
 from wizard.ui.widgets.tables.table import RowsTable
 
-_Widget = TypeVar("_Widget", bound=QWidget)
-
 
 def has_pending_steps(window: QWidget) -> bool:
     """Return whether any of the window's step schedulers is still building or updating widgets."""
@@ -51,9 +49,6 @@ def displayed_text(widget: QLabel | QAbstractButton) -> str:
     """Return the text as displayed, without markup such as link targets."""
     is_rich = isinstance(widget, QLabel) and widget.textFormat() is Qt.TextFormat.RichText
     return QTextDocumentFragment.fromHtml(widget.text()).toPlainText() if is_rich else widget.text()
-
-
-_Tool = TypeVar("_Tool", BrandingTool, PricesTool, RulesTool)
 
 
 class Person:
@@ -211,7 +206,7 @@ class Person:
                 assert wait_while(lambda row=row: row.gap_notice.pricer.busy)
                 self.wait()
 
-    def open_tool(self, kind: type[_Tool], keys: str) -> _Tool:
+    def open_tool[Tool: (BrandingTool, PricesTool, RulesTool)](self, kind: type[Tool], keys: str) -> Tool:
         """Open a tool by its shortcut and wait until it has loaded."""
         self.window.activateWindow()
         self.qtbot.waitUntil(self.window.isActiveWindow)
@@ -233,11 +228,11 @@ class Person:
         """Return the focused widget."""
         return QApplication.focusWidget() or self.window
 
-    def found(self, kind: type[_Widget], name: str) -> _Widget:
+    def found[Widget: QWidget](self, kind: type[Widget], name: str) -> Widget:
         """Return the visible widget with the given object name."""
         return self._only_visible(self.window.findChildren(kind, name), name)
 
-    def _only_visible(self, widgets: list[_Widget], name: str) -> _Widget:
+    def _only_visible[Widget: QWidget](self, widgets: list[Widget], name: str) -> Widget:
         """Return the one visible widget, first opening the step's folded questions if it is among them."""
         if not any(widget.isVisible() for widget in widgets):
             for section in (section for widget in widgets for section in closed_sections_around(widget) or ()):

@@ -12,7 +12,7 @@ import subprocess
 import sys
 import time
 from collections.abc import Callable, Iterator
-from typing import Any, TypeVar
+from typing import Any
 
 import gi
 
@@ -28,7 +28,6 @@ _LEAF_ROLES = {_BUTTON, Atspi.Role.LABEL, Atspi.Role.TEXT, Atspi.Role.COMBO_BOX}
 """Roles whose children are not searched."""
 _CELL_ROLES = {Atspi.Role.TABLE_CELL}
 _MENU_ITEM_ROLES = {Atspi.Role.MENU_ITEM, Atspi.Role.CHECK_MENU_ITEM, Atspi.Role.RADIO_MENU_ITEM}
-_Result = TypeVar("_Found")
 _processes: list[subprocess.Popen[bytes]] = []
 
 
@@ -80,7 +79,7 @@ class ScreenReader:
         )
 
 
-def poll_until(probe: Callable[[], _Result | None], description: str) -> _Result:
+def poll_until[Result](probe: Callable[[], Result | None], description: str) -> Result:
     """Process events until ``probe`` returns a truthy value, and return that value."""
     deadline = time.monotonic() + _TIMEOUT_SECONDS
     loop = GLib.MainContext.default()

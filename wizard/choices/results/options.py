@@ -56,7 +56,9 @@ def keep_unnamed(project: Project, design: Design) -> Project:
     InputFault
         If the project cannot keep more designs.
     """
-    fields = _stored_fields(project, design) | {"configuration": project.configuration or design.configuration}
+    fields: dict[str, Any] = _stored_fields(project, design) | {
+        "configuration": project.configuration or design.configuration
+    }
     existing = project.existing
     kept = UnnamedDesign(
         **fields,

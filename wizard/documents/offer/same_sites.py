@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
-from typing import Any, TypeVar
+from typing import Any
 
 from wizard.documents.wording.formatting import Formatter
 from wizard.documents.wording.locations import location_name
@@ -20,7 +20,6 @@ MIN_BRANCHES_TO_MERGE = 3
 """From this count on, separately listed branches share their rows."""
 _MIN_ROOMS_TO_MERGE = 2
 _COST_TOTALS = ("quantity", "cost_net", "net", "margin_net", "paid_net")
-_Line = TypeVar("_Line", OfferLine, LineCost)
 
 
 def split_site_key(key: str) -> tuple[int | None, str]:
@@ -143,7 +142,7 @@ def _item_identities(lines: Iterable[OfferLine], offer: Offer) -> dict[str, obje
     return identities
 
 
-def _summed(first: _Line, others: Sequence[_Line], *fields: str) -> _Line:
+def _summed[Line: (OfferLine, LineCost)](first: Line, others: Sequence[Line], *fields: str) -> Line:
     """Return the first line with the other lines' values added to each named field that it has a value for."""
     totals: dict[str, Any] = {}
     for name in fields:

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Container, Sequence
 from contextlib import suppress
-from typing import TypeVar
 
 from pydantic import BaseModel, ValidationError
 
@@ -30,8 +29,6 @@ from wizard.model.parts.configuration import (
 from wizard.model.parts.node_group import Component, NodeGroup, PoolLayout, total_count
 from wizard.model.results.bill import BillLine, ConfigurationPath, PartSource
 
-_Servers = TypeVar("_Servers", bound=BackupServers)
-_Hardware = TypeVar("_Hardware", bound=BaseModel)
 _DEFINING_FIELDS = ("chassis", "device", "switches")
 """Fields without which their owner does not exist."""
 
@@ -163,7 +160,7 @@ def _with_unequal_servers(backup: BackupConfiguration, line: BillLine, quantity:
     builds = [PartSource(source.path[:-2], 1, source.machines) for source in line.sources]
     counts = _distribute(builds, quantity)
 
-    def counted(build: _Servers, path: ConfigurationPath) -> _Servers | None:
+    def counted[Servers: BackupServers](build: Servers, path: ConfigurationPath) -> Servers | None:
         if path not in counts:
             return build
         if build.servers.owned:
@@ -289,7 +286,7 @@ def with_subscription_level(
     return configuration.changed(clusters=tuple(clusters), backup=backup)
 
 
-def _at_level(hardware: _Hardware, level: str, context: Context) -> _Hardware:
+def _at_level[Hardware: BaseModel](hardware: Hardware, level: str, context: Context) -> Hardware:
     def at_level(component: Component[Part]) -> Component[Part]:
         key = component.part
         if component.owned or not isinstance(key, Subscription) or key.level == level:

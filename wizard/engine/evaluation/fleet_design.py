@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Container, Iterator, Mapping, Sequence
 from dataclasses import fields, replace
 from fractions import Fraction
-from typing import NamedTuple, TypeVar, cast
+from typing import NamedTuple, cast
 
 from wizard.engine.backup.figures import backup_link_gbps, build_backup_design
 from wizard.engine.backup.planning import resolve_backup
@@ -38,9 +38,6 @@ from wizard.model.results.pools import PoolMedium, Storage, pool_sizes, with_poo
 from wizard.model.results.runway import ResourceRunway, months_until_full
 from wizard.model.values.calculation import Calculation, with_site_prefix
 from wizard.model.values.text import Text
-
-_SiteRecord = TypeVar("_SiteRecord", Quorum, Recovery)
-_Minutes = TypeVar("_Minutes", bound=int | Fraction)
 
 
 def build_fleet_design(
@@ -376,7 +373,7 @@ def _sum_site_storage(sites: dict[int, Storage], medium: PoolMedium, totals: _Si
     )
 
 
-def _with_site_provenance(number: int, record: _SiteRecord) -> _SiteRecord:
+def _with_site_provenance[SiteRecord: (Quorum, Recovery)](number: int, record: SiteRecord) -> SiteRecord:
     """Return a site's record with the site number prefixed to the calculation key of each figure."""
     prefixed = {field.name: with_site_prefix(getattr(record, field.name), number) for field in fields(record)}
     return replace(record, **prefixed)
@@ -412,7 +409,7 @@ def _worst_recovery(designs: Mapping[int, Design], context: Context) -> Recovery
     )
 
 
-def _longest(durations: Sequence[_Minutes | None]) -> _Minutes | None:
+def _longest[Minutes: int | Fraction](durations: Sequence[Minutes | None]) -> Minutes | None:
     """Return the longest duration; None if one is unknown."""
     known = [duration for duration in durations if duration is not None]
     return max(known) if len(known) == len(durations) else None

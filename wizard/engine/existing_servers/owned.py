@@ -6,7 +6,6 @@ from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property
-from typing import TypeVar
 
 from wizard.engine.backup.expansion import expanded_backups, with_second_location
 from wizard.engine.backup.planning import resolve_backup
@@ -36,8 +35,6 @@ from wizard.model.values.text import Text
 
 _RUNNING_CLUSTER = {"topology": None, "replication": None, "ceph_pools": (), "storage_used": None}
 """The fields that describe the running cluster, with their values for servers at another site that cannot form one."""
-
-_Equipment = TypeVar("_Equipment", Server, Datastore, ExternalStorage)
 
 
 @dataclass(frozen=True)
@@ -163,7 +160,7 @@ def with_owned_servers(
         replaces_array = any(_equipment_of(request, inputs.replaced_arrays, context))
         return replace(request, owned=replace(owned, replaces_array=replaces_array))
 
-    return tuple(map(with_servers, requests, servers_by_request))
+    return tuple(map(with_servers, requests, servers_by_request, strict=True))
 
 
 def _mounts(datastores: Sequence[Datastore]) -> list[Datastore]:
@@ -206,7 +203,9 @@ def _can_form(topology: Topology, count: int, rules: Rulebook) -> bool:
     return allows_node_count(topology, count) and not (is_ceph and count < rules("cluster.nodes_minimum"))
 
 
-def _equipment_of(request: ClusterRequest, items: Sequence[_Equipment], context: Context) -> Iterator[_Equipment]:
+def _equipment_of[Equipment: (Server, Datastore, ExternalStorage)](
+    request: ClusterRequest, items: Sequence[Equipment], context: Context
+) -> Iterator[Equipment]:
     """Yield the servers or storage of a request, each with the site that its own context knows."""
     answers: Answers = context.answers
     spans: bool = request.site is None or len(request.rooms) > 1

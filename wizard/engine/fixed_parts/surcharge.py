@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable
 from decimal import Decimal
 from fractions import Fraction
-from typing import TypeVar
 
 from wizard.model.inputs.design_parts import DesignPart
 from wizard.model.results.bill import BillLine
@@ -13,17 +12,15 @@ from wizard.model.results.design import Design
 from wizard.model.values.money import ZERO
 from wizard.model.values.rulebook import Rulebook
 
-_Option = TypeVar("_Option")
-
 
 def is_too_dear(kept: Decimal | int, other: Decimal | int, rules: Rulebook) -> bool:
     """Return whether the price of kept hardware exceeds another by more than the rule ``kept.surcharge``."""
     return Fraction(kept) > Fraction(other) * (1 + rules("kept.surcharge"))
 
 
-def added_unless_too_dear(
-    added: _Option | None, others: Iterable[_Option], cents: Callable[[_Option], int], rules: Rulebook
-) -> _Option | None:
+def added_unless_too_dear[Option](
+    added: Option | None, others: Iterable[Option], cents: Callable[[Option], int], rules: Rulebook
+) -> Option | None:
     """Return the hardware with more of its own parts, or the cheapest other if that is missing or too dear."""
     other = min(others, key=cents, default=None)
     if added is None or other is None:

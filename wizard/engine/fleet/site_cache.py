@@ -5,15 +5,13 @@ from __future__ import annotations
 from collections.abc import Callable, Hashable
 from dataclasses import dataclass, field, replace
 from functools import lru_cache
-from typing import Any, TypeVar
+from typing import Any
 
 from wizard.engine.cluster.backup_plan import BackupPlan
 from wizard.engine.part_search.catalogue_cache import catalogue_cache_for
 from wizard.engine.requirements.answers import Answers
 from wizard.engine.requirements.context import Context
 from wizard.model.inputs.project import Backup, Keep
-
-_Result = TypeVar("_Result")
 
 
 @dataclass(frozen=True, slots=True)
@@ -27,11 +25,11 @@ def _run_once(task: _SiteTask) -> Any:
     return task.compute()
 
 
-def cached_for_site(key: Hashable, context: Context, compute: Callable[[], _Result]) -> _Result:
+def cached_for_site[Result](key: Hashable, context: Context, compute: Callable[[], Result]) -> Result:
     """Return a result that depends only on ``key`` and on the catalogue, rules and date of the context."""
     catalogue_cache = catalogue_cache_for(context.catalogue, context.rules)
     task = _SiteTask((key, catalogue_cache, context.on), compute)
-    result: _Result = _run_once(task)
+    result: Result = _run_once(task)
     return result
 
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from contextlib import suppress
 from functools import partial
-from typing import Any, NamedTuple, TypeVar
+from typing import Any, NamedTuple
 
 from pydantic import ValidationError
 
@@ -32,7 +32,6 @@ from wizard.model.parts.topology import Topology
 from wizard.model.values.faults import InputFault
 from wizard.model.values.text import Text
 
-_PartT = TypeVar("_PartT", bound=Part)
 _AMOUNTS = ("nodes_per_site", "memory_per_node", "drives_per_node")
 _CAUSES_FIRST = (
     "nodes_per_site",
@@ -244,7 +243,7 @@ _SETTERS: Mapping[str, Callable[[ClusterEdit, Any], ClusterEdit]] = {
 }
 
 
-def _part(part_id: str, kind: type[_PartT], context: Context) -> _PartT:
+def _part[PartT: Part](part_id: str, kind: type[PartT], context: Context) -> PartT:
     if not isinstance(part := context.catalogue.parts.get(part_id), kind):
         raise InputFault(Text("The catalogue has no part “{name}”.", name=part_id))
     return part

@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
-from typing import Any, TypeVar
+from typing import Any
 
 from pydantic import ValidationError
 
@@ -58,8 +58,6 @@ from wizard.model.results.line_keys import SPARES_SUFFIX, split_key
 from wizard.model.sales.selling_price import NO_EDIT
 from wizard.model.values.units import MONTHS_PER_YEAR
 
-_Part = TypeVar("_Part", bound=Part)
-
 
 class UnknownHardwareError(Exception):
     """The positions do not describe one cluster of known parts."""
@@ -96,12 +94,12 @@ class SoldParts:
             raise UnknownHardwareError
         return cls([(catalogue.parts[part], quantity) for part, quantity in listed])
 
-    def all(self, kind: type[_Part], machines: int = 1) -> list[dict[str, Any]]:
+    def all[PartT: Part](self, kind: type[PartT], machines: int = 1) -> list[dict[str, Any]]:
         """Return the parts of a kind as components of one machine; a remainder is spares."""
         found = [(part, quantity) for part, quantity in self.parts if type(part) is kind]
         return [{"part": part, "count": quantity // machines} for part, quantity in found if quantity >= machines]
 
-    def one(self, kind: type[_Part], machines: int = 1) -> dict[str, Any] | None:
+    def one[PartT: Part](self, kind: type[PartT], machines: int = 1) -> dict[str, Any] | None:
         """Return the only part of a kind, if there is one."""
         found = self.all(kind, machines)
         if len(found) > 1:
@@ -133,7 +131,7 @@ def configuration_from_positions(revision: Revision, context: Context) -> Config
             "quorum_cable": host and quorum.one(Cable),
         }
         return Configuration.model_validate(fields)
-    except (UnknownHardwareError, ValidationError):
+    except UnknownHardwareError, ValidationError:
         return None
 
 
@@ -143,7 +141,7 @@ def with_backup_from_positions(configuration: Configuration, revision: Revision,
         backup = SoldParts.of("backup", revision, context.catalogue)
         keys = SoldParts.of("subscriptions", revision, context.catalogue)
         return configuration.changed(backup=backup_from_parts(backup, keys, context))
-    except (UnknownHardwareError, ValidationError):
+    except UnknownHardwareError, ValidationError:
         return configuration
 
 

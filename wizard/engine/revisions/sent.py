@@ -173,7 +173,7 @@ def with_last_prices(design: Design, revision: Revision, context: Context) -> De
         line = replace(line, price_date=revision.date, price_valid_until=expiry, price_stale=True, on_request=False)
         return replace(line, unit_net=unit_net, net=to_cents(line.quantity * unit_net))
 
-    bill = tuple(map(with_last_price, line_keys(design.bill), design.bill))
+    bill = tuple(map(with_last_price, line_keys(design.bill), design.bill, strict=True))
     return design if bill == design.bill else with_bill(design, bill, revision.currency)
 
 

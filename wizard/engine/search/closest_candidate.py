@@ -9,7 +9,7 @@ from bisect import bisect_left
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import replace
 from fractions import Fraction
-from typing import NamedTuple, TypeVar
+from typing import NamedTuple
 
 from wizard.checkpoint import with_checkpoints
 from wizard.engine.cluster.shape import Shape, StorageKind
@@ -36,8 +36,6 @@ from wizard.engine.storage.node_pools import (
 from wizard.engine.violations.assembly import assembly_violations
 from wizard.model.parts.node_group import Gpus
 from wizard.model.values.units import GIB, floor_exact
-
-_Found = TypeVar("_Found")
 
 
 class _Distance(NamedTuple):
@@ -85,15 +83,15 @@ def _measured_candidates(
             yield _measure(candidate, 1 - share, cache.context), candidate
 
 
-def for_largest_share(
-    context: Context, find: Callable[[Context], Sequence[_Found]]
-) -> tuple[Fraction, Sequence[_Found]]:
+def for_largest_share[Found](
+    context: Context, find: Callable[[Context], Sequence[Found]]
+) -> tuple[Fraction, Sequence[Found]]:
     """Return the largest share of the storage demand for which ``find`` has results, and those results."""
     if found := find(context):
         return Fraction(1), found
     steps = context.demand.disk_bytes // GIB + 1
 
-    def find_for(step: int) -> Sequence[_Found]:
+    def find_for(step: int) -> Sequence[Found]:
         return find(_with_storage_share(context, Fraction(step, steps)))
 
     if not find_for(0):

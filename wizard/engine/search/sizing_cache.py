@@ -3,21 +3,18 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from typing import Generic, TypeVar
 
 from wizard.engine.requirements.answers import Answers
 from wizard.model.values.equality_cache import EqualityCache
 
-_Result = TypeVar("_Result")
 
-
-class SizingCache(Generic[_Result]):
+class SizingCache[Result]:
     """The results that were used last. A result's memory grows with its sites, so their number is limited too."""
 
     def __init__(self, *, max_results: int, max_sites: int) -> None:
-        self._results = EqualityCache[tuple[object, ...], _Result](maxsize=max_results, max_weight=max_sites)
+        self._results = EqualityCache[tuple[object, ...], Result](maxsize=max_results, max_weight=max_sites)
 
-    def get_or_compute(self, answers: Answers, other_inputs: object, compute: Callable[[], _Result]) -> _Result:
+    def get_or_compute(self, answers: Answers, other_inputs: object, compute: Callable[[], Result]) -> Result:
         """Return the cached result for these inputs, or compute it."""
         # The first two tell most entries apart, and are quick to compare.
         key = answers.trade_offs, hash(answers.guests), answers, other_inputs

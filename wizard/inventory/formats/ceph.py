@@ -99,7 +99,7 @@ def read_printed_tables(osd_tree: str, usage: str) -> tuple[Cluster, list[Text]]
     try:
         nodes = parse_osd_tree(osd_tree)
         return _parse_cluster({"nodes": nodes, "pools": parse_pool_usage(usage)}), list(_summarise_osds(nodes))
-    except (ValueError, OverflowError):
+    except ValueError, OverflowError:
         return Cluster(), []
 
 

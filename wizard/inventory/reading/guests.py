@@ -8,7 +8,7 @@ from dataclasses import dataclass, field, replace
 from fractions import Fraction
 from functools import lru_cache
 from itertools import repeat
-from typing import Final, Literal, NamedTuple, TypeVar
+from typing import Final, Literal, NamedTuple
 
 from wizard.inventory.reading.columns.descriptions import read_descriptions
 from wizard.inventory.reading.columns.detected_columns import (
@@ -67,7 +67,6 @@ _DRIVE_FIELDS: Final = frozenset({*DISK_FIELDS, *IOPS_FIELDS})
 _MACHINE_FIGURES: Final = ("vcpus", "memory", "count")
 _MACHINE_TEXTS: Final = ("name", "os", "host", "site", "cluster", "identity")
 """Two rows that differ in one of these figures or texts are not the same VM."""
-T = TypeVar("T")
 PowerState = Literal["on", "off", "suspended"]
 _EXCLUSION_NOTES: Final[Mapping[ExclusionReason, Text]] = {
     "template": Text("excluded: templates ({count})"),
@@ -551,7 +550,7 @@ def parse_rows(
         yield machine
 
 
-def _transpose(fields: Mapping[str, Sequence[T]]) -> Iterator[dict[str, T]]:
+def _transpose[T](fields: Mapping[str, Sequence[T]]) -> Iterator[dict[str, T]]:
     """Yield each row's values by field; without fields, empty rows without end."""
     rows = zip(*fields.values(), strict=True) if fields else repeat(())
     return map(dict, map(zip, repeat(tuple(fields)), rows))
@@ -568,14 +567,14 @@ def _parse_columns(
         cells = columns.column_cells(column)
         if column in parsers:
             sizes = map_distinct(parsers[column].parse_bytes, cells)
-            amounts[name] = list(map(_add_sizes, amounts[name], sizes)) if name in amounts else sizes
+            amounts[name] = list(map(_add_sizes, amounts[name], sizes, strict=False)) if name in amounts else sizes
         elif name in COUNT_FIELDS:
             counts = map_distinct(parse_remarked_count if columns.skips_remarks(name) else parse_count, cells)
             amounts[name] = list(counts) if name == "count" else [count or None for count in counts]
         elif name == "networks" and name in texts:
             texts[name] = list(map("\n".join, zip(texts[name], column_texts(cells), strict=True)))
         elif name == "os" and name in texts:
-            texts[name] = list(map(join_os_version, texts[name], column_texts(cells)))
+            texts[name] = list(map(join_os_version, texts[name], column_texts(cells), strict=False))
         elif name and name not in (*LOAD_FIELDS, "description"):
             texts[name] = column_texts(cells)
     return texts, amounts

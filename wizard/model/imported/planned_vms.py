@@ -76,7 +76,7 @@ def plan_vms(inventory: StoredInventory) -> tuple[list[PlannedVm], list[Statemen
     disk = _fill_unknown(vms, [size for size, _ in disks], "disk", inventory, statements)
     disks_only = (plan_of(vm, choices) == "disks-only" for vm in vms)
     editions = (sql_edition_of(vm, choices) for vm in vms)
-    return list(map(PlannedVm, vms, vcpus, memory, disk, disks_only, editions)), statements
+    return list(map(PlannedVm, vms, vcpus, memory, disk, disks_only, editions, strict=True)), statements
 
 
 def estimates_of(vms: Sequence[PlannedVm]) -> dict[Figure, int]:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Mapping
-from typing import Annotated, Any, TypeVar, get_args, get_origin
+from typing import Annotated, Any, get_args, get_origin
 
 from pydantic import BaseModel
 
@@ -14,7 +14,6 @@ from wizard.model.parts.servers import HostLoad
 AnswerChanges = Mapping[str, object]
 """New answers by dotted path; None clears an answer."""
 
-_Model = TypeVar("_Model", bound=BaseModel)
 _OPTIONAL_SECTIONS: dict[str, Callable[[], BaseModel]] = {
     "availability": Availability,
     "backup": Backup,
@@ -24,7 +23,7 @@ _OPTIONAL_SECTIONS: dict[str, Callable[[], BaseModel]] = {
 }
 
 
-def validated_copy(model: _Model, **changes: Any) -> _Model:
+def validated_copy[Model: BaseModel](model: Model, **changes: Any) -> Model:
     """Return a revalidated copy of a frozen model with some fields changed.
 
     Raises

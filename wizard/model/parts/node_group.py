@@ -35,8 +35,6 @@ from wizard.model.values.input_model import InputModel, Name
 from wizard.model.values.text import Text
 from wizard.model.values.units import floor_exact
 
-PartT_co = TypeVar("PartT_co", bound=Part, covariant=True)
-
 StorageMedium = Literal["flash", "disk"]
 STORAGE_MEDIA: tuple[StorageMedium, ...] = ("flash", "disk")
 NetworkName = Literal["production", "corosync", "ceph", "replication", "storage", "backup", "management"]
@@ -51,7 +49,11 @@ MIN_GROUP_WIDTH = {"raidz1": 2, "raidz2": 3, "raidz3": 4, "raid1": 2, "raid6": 4
 _DIVISORS = ("sockets", "cores", "threads", "size", "bytes", "channels_per_socket", "mb_s", "gbps")
 
 
-class Component(InputModel, Generic[PartT_co]):
+# A type parameter cannot be declared covariant, and mypy infers that the field of a model is invariant.
+PartT_co = TypeVar("PartT_co", bound=Part, covariant=True)
+
+
+class Component(InputModel, Generic[PartT_co]):  # noqa: UP046
     """A quantity of one part. In a node group, the quantity is per machine."""
 
     part: PartT_co
@@ -114,9 +116,6 @@ class Subscriptions(Component[Subscription]):
     """A subscription."""
 
 
-ComponentT = TypeVar("ComponentT", bound=Component[Part])
-
-
 class Cards(Adapters):
     """Identical network cards of a machine."""
 
@@ -129,7 +128,7 @@ def total_count(components: Iterable[Component[Part]]) -> int:
     return sum(component.count for component in components)
 
 
-def with_added(components: Sequence[ComponentT], added: int) -> tuple[ComponentT, ...]:
+def with_added[ComponentT: Component[Part]](components: Sequence[ComponentT], added: int) -> tuple[ComponentT, ...]:
     """Return components with ``added`` more of the last one's part, which are bought."""
     if not added:
         return tuple(components)
@@ -139,7 +138,7 @@ def with_added(components: Sequence[ComponentT], added: int) -> tuple[ComponentT
     return (*others, last.changed(count=last.count + added))
 
 
-def with_total(components: Sequence[ComponentT], total: int) -> tuple[ComponentT, ...]:
+def with_total[ComponentT: Component[Part]](components: Sequence[ComponentT], total: int) -> tuple[ComponentT, ...]:
     """Return the owned components of one part, and as many bought ones as are missing from ``total``."""
     owned = tuple(component for component in components if component.owned)
     missing = total - total_count(owned)

@@ -6,7 +6,7 @@ from collections import Counter
 from collections.abc import Iterable
 from datetime import date
 from operator import not_
-from typing import Annotated, Literal, Protocol, TypeVar
+from typing import Annotated, Literal, Protocol
 
 from pydantic import Field
 
@@ -147,9 +147,6 @@ class Placed(Protocol):
 
     @property
     def cluster(self) -> str | None: ...
-
-
-Equipment = TypeVar("Equipment", Server, Datastore)
 
 
 def server_label(server: Server) -> Text:

@@ -8,7 +8,7 @@ from collections import Counter
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from decimal import Decimal
-from typing import Final, TypeVar
+from typing import Final
 
 from wizard.model.results.bill import BillLine, ConfigurationPath, PartSource, ServerType
 from wizard.model.values.money import to_cents
@@ -18,7 +18,6 @@ SPARES_SUFFIX: Final = "#spares"
 _MAX_LOCATION_LENGTH: Final = 100
 _ESCAPES: Final = str.maketrans({"%": "%25", "@": "%40", "#": "%23"})
 _SERVER_NUMBER: Final = re.compile(r"(?:@#\d+|(@[^@#]+)#\d+)((?:#spares)?)$")
-_Amount = TypeVar("_Amount", int, Decimal)
 
 
 def line_keys(bill: Iterable[BillLine]) -> list[str]:
@@ -172,7 +171,7 @@ def _add_sources(first: PartSource, second: PartSource) -> PartSource:
     return replace(first, machines=first.machines + second.machines)
 
 
-def distribute_total(total: _Amount, needs: Sequence[int]) -> list[_Amount]:
+def distribute_total[Amount: (int, Decimal)](total: Amount, needs: Sequence[int]) -> list[Amount]:
     """Divide a total among locations: each in turn gets what it needs, and the first also gets any surplus.
 
     Examples
@@ -180,7 +179,7 @@ def distribute_total(total: _Amount, needs: Sequence[int]) -> list[_Amount]:
     >>> distribute_total(9, [4, 3]), distribute_total(5, [4, 3])
     ([6, 3], [4, 1])
     """
-    amounts: list[_Amount] = []
+    amounts: list[Amount] = []
     left = total
     for need in needs:
         amounts.append(min(left, type(total)(need)))

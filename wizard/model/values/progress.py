@@ -5,12 +5,9 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import AbstractContextManager, contextmanager
 from contextvars import ContextVar
-from typing import TypeVar
 
 from wizard.checkpoint import with_checkpoints
 
-T = TypeVar("T")
-R = TypeVar("R")
 _REPORT_INTERVAL = 250
 _listener: ContextVar[Callable[[float], None]] = ContextVar("listener", default=lambda share: None)
 
@@ -65,14 +62,14 @@ def progress_stage(begin: float, end: float, total: float = 1) -> Iterator[None]
         report_progress(1)
 
 
-def iter_with_progress(items: Sequence[T]) -> Iterator[T]:
+def iter_with_progress[T](items: Sequence[T]) -> Iterator[T]:
     """Yield the items of the current stage, reporting progress and with a checkpoint before each."""
     for start in range(0, len(items), _REPORT_INTERVAL):
         report_progress(start / len(items))
         yield from with_checkpoints(items[start : start + _REPORT_INTERVAL])
 
 
-def map_with_progress(work: Callable[[T], R], items: Sequence[T]) -> list[R]:
+def map_with_progress[T, R](work: Callable[[T], R], items: Sequence[T]) -> list[R]:
     """Apply ``work`` to each item, giving each an equal share of the current stage."""
     results = []
     for index, item in enumerate(items):

@@ -108,5 +108,5 @@ def unpack_rows(text: str) -> UnpackedRows | None:
         return UnpackedRows(
             tuple(content["headings"]), frozenset(content["tiers"]), columns, content["sections"], style, searched_texts
         )
-    except (ValueError, LookupError, TypeError, zlib.error):
+    except ValueError, LookupError, TypeError, zlib.error:
         return None

@@ -120,7 +120,7 @@ def _describe_reading(doubt: DoubtfulAnswer) -> Text:
         if doubt.question in ("disk", "list-disk", "list-memory"):
             return plain_size(int(number))
         return Text("{n:number}", n=number)
-    except (InvalidOperation, ValueError, OverflowError):
+    except InvalidOperation, ValueError, OverflowError:
         return Text("{text}", text=doubt.reading[:_MAX_QUOTE])
 
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from typing import Final, TypeVar
+from typing import Final
 
 from pydantic import ValidationError
 
@@ -19,7 +19,6 @@ from wizard.self_assessment.questionnaire.returned import ReturnedForm
 from wizard.tables.columns.remarks import is_blank
 from wizard.tables.files.tables import Cell
 
-_Value = TypeVar("_Value")
 _DEADLINE: Final = "when"
 """The only question to which a date is an answer."""
 
@@ -63,7 +62,7 @@ class FormReading:
         if figure < unusual["least"].get(question, figure) or figure > unusual["most"].get(question, figure):
             self.doubt(question, "unusual", figure)
 
-    def value(self, question: str, read: Callable[[Cell], Reading[_Value]]) -> _Value | None:
+    def value[Value](self, question: str, read: Callable[[Cell], Reading[Value]]) -> Value | None:
         """Return the value of a field, and note a doubt unless the field says exactly that."""
         if not self.words(question):
             return None
@@ -86,7 +85,7 @@ class FormReading:
         """Apply an answer, unless its value is beyond what a project can hold."""
         try:
             self.project = change(self.project)
-        except (InputFault, ValidationError):
+        except InputFault, ValidationError:
             self.doubt(question, "not-understood")
             return False
         return True

@@ -6,7 +6,7 @@ import re
 from collections.abc import Mapping
 from decimal import Decimal
 from fractions import Fraction
-from typing import Final, Generic, NamedTuple, TypeVar
+from typing import Final, NamedTuple
 
 from wizard.model.imported.column_meanings import cell_as_text
 from wizard.model.labels.form_layout import FormQuestion
@@ -19,7 +19,6 @@ from wizard.tables.columns.cells import normalise_heading
 from wizard.tables.columns.remarks import without_remarks
 from wizard.tables.files.tables import Cell
 
-_Value = TypeVar("_Value")
 _LETTER: Final = re.compile(r"\(?([a-z])(?:[).]\s*(.*))?", re.IGNORECASE | re.DOTALL)
 """A lone letter, or one that leads an option: “b”, “b)” or “b) Two sites”."""
 _AMOUNT: Final = re.compile(r"\d[\d.,'’ ]*(?:k|m|mio|tsd|tausend|thousand)?\b", re.IGNORECASE)
@@ -32,10 +31,10 @@ _YES: Final = ("yes", "ja")
 MAX_FIELD_LENGTH: Final = 200
 
 
-class Reading(NamedTuple, Generic[_Value]):
+class Reading[Value](NamedTuple):
     """What a field was read as; None if it was not understood."""
 
-    value: _Value | None
+    value: Value | None
     is_plain: bool = False
     """Whether the field says exactly that, so that nobody needs to check it."""
 

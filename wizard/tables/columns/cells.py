@@ -10,7 +10,7 @@ import re
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from functools import partial
 from itertools import zip_longest
-from typing import Any, NamedTuple, TypeVar
+from typing import Any, NamedTuple
 
 from wizard.checkpoint import checkpoint
 from wizard.model.imported.column_meanings import cell_as_text
@@ -51,8 +51,6 @@ _THOUSANDTHS = re.compile(r"0?[.,]\d{3}")
 _PUNCTUATION = re.compile(r"[^\w#%]|_")
 
 MAX_ROWS_SHOWN = 12
-T = TypeVar("T")
-R = TypeVar("R")
 
 
 def normalise_heading(heading: str) -> str:
@@ -79,7 +77,7 @@ def parse_bool(cell: Cell) -> bool | None:
     return None
 
 
-def map_distinct(convert: Callable[[T], R], values: Sequence[T]) -> list[R]:
+def map_distinct[T, R](convert: Callable[[T], R], values: Sequence[T]) -> list[R]:
     """Map ``convert`` over the values, calling it once per distinct value, since many guests are alike."""
     checkpoint()
     distinct = set(values)

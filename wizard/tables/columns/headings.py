@@ -11,7 +11,7 @@ import tomllib
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from functools import lru_cache
-from typing import Any, Final, Generic, NamedTuple, TypeVar, get_args
+from typing import Any, Final, NamedTuple, get_args
 
 from wizard.assets import AssetKind, asset_folder
 from wizard.model.inputs.tender import RequirementField
@@ -20,7 +20,6 @@ from wizard.model.values.exchange import MAGNITUDES
 from wizard.tables.columns.cells import normalise_heading
 from wizard.tables.files import limits
 
-Field = TypeVar("Field", bound=str)
 _VOCABULARY: Final = tomllib.loads((asset_folder(AssetKind.RESOURCES) / "tables.toml").read_text(encoding="utf-8"))
 
 
@@ -110,7 +109,7 @@ _PER_GUEST: Final = re.compile(
 
 
 @dataclass(frozen=True, slots=True)
-class HeadingMatch(Generic[Field]):
+class HeadingMatch[Field: str]:
     """The field a column holds, and the unit of its unitless numbers if the heading names one."""
 
     field: Field
@@ -121,7 +120,7 @@ def _accept_any(field: object, column: int) -> bool:
     return True
 
 
-def match_headings(
+def match_headings[Field: str](
     headings: Sequence[str], fields: Mapping[Field, Sequence[str]], accepts: Callable[[Field, int], bool] = _accept_any
 ) -> tuple[HeadingMatch[Field] | None, ...]:
     """Match each heading to one of ``fields``; each field is assigned at most once.
@@ -155,7 +154,7 @@ def count_matched_fields(headings: Sequence[str], fields: Mapping[Any, Sequence[
     return sum(meaning is not None for meaning in match_headings(headings, fields))
 
 
-def _index_headings(fields: Mapping[Field, Sequence[str]]) -> dict[str, list[tuple[Field, int]]]:
+def _index_headings[Field: str](fields: Mapping[Field, Sequence[str]]) -> dict[str, list[tuple[Field, int]]]:
     """Map each known heading to its possible fields and its rank among each field's headings."""
     ranks: dict[str, list[tuple[Field, int]]] = {}
     for field, words in fields.items():

@@ -17,7 +17,6 @@ from html import unescape
 from typing import IO, Final, NamedTuple
 
 from wizard.tables.files import limits
-from wizard.tables.files.possessive import repeated
 
 
 class RefusedError(Exception):
@@ -66,7 +65,7 @@ _ROW_NUMBER = re.compile(rb"""\sr\s*=\s*["'](\d{1,7})["']""")
 """The number in ``<row r="7">``."""
 _WORKBOOK_PART = "xl/workbook.xml"
 _WORKBOOK_LINKS_PART = "xl/_rels/workbook.xml.rels"
-_TAG_CONTENT = repeated("""[^<>"']++|"[^"<]*+"|'[^'<]*+'""")
+_TAG_CONTENT = """(?:[^<>"']++|"[^"<]*+"|'[^'<]*+')*+"""
 _SHEET_INDEX_TAG = re.compile(rf"<(?:[\w.-]+:)?(?:sheet|Relationship)\s{_TAG_CONTENT}>".encode())
 """Such as ``<sheet name="vInfo" r:id="rId1"/>`` or ``<Relationship Id="rId1" Target="sheet1.xml"/>``."""
 _ATTRIBUTE = re.compile(rb"""(?:[\w.-]+:)?(\w+)\s*=\s*("[^"<]*+"|'[^'<]*+')""")

@@ -166,7 +166,7 @@ def _read_with_calamine(book: IO[bytes], wanted: SheetSelection, writer: _Result
         )
         selected = _select_sheets(names, wanted)
         for index, name in enumerate(selected):
-            sheet = workbook.get_sheet_by_name(name)
+            sheet = workbook.get_sheet_by_name(name, load_merged_cells=True)
             done, height = 0, (sheet.end or (0, 0))[0] + 1
             writer.send(sheet=name, hidden=hidden.get(name, []))
             skipped = wanted.get(name.strip().casefold(), ())
@@ -177,7 +177,7 @@ def _read_with_calamine(book: IO[bytes], wanted: SheetSelection, writer: _Result
             if not skipped:
                 ranges = sheet.merged_cell_ranges or ()
                 writer.send_merged(name, ((column, top + 1, bottom + 1) for (top, column), (bottom, _) in ranges))
-    except (prescan.RefusedError, MemoryError):
+    except prescan.RefusedError, MemoryError:
         raise
     except BaseException as error:
         # A panic in the native reader is not an Exception; any failure here is attributed to the file.

@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from decimal import Decimal
 from fractions import Fraction
 from itertools import islice
-from typing import Final, NamedTuple, TypeVar
+from typing import Final, NamedTuple
 
 from wizard.choices.configurator.rows import design_values, shown_cluster
 from wizard.documents.proofs.parts import cpu_kinds, drive_kinds
@@ -32,7 +32,6 @@ from wizard.tender.answering.condition_checks import meets_bound, meets_size
 from wizard.tender.parsing.conditions import UPPER_LIMITS, RequirementCondition
 from wizard.tender.parsing.items import SERVICE_ITEMS
 
-_PartT = TypeVar("_PartT", bound=Part)
 _MAX_CANDIDATES: Final = 4
 """Number of parts or sizes tried for one condition; each takes a sizing."""
 BACKUP_SUBJECTS: Final = ("backup space", "backup", "kept", "tape", "elsewhere")
@@ -81,7 +80,7 @@ class Situation:
         return installed + missing / max(survivors, 1)
 
 
-def _own_priced(parts: Iterable[_PartT]) -> list[_PartT]:
+def _own_priced[PartT: Part](parts: Iterable[PartT]) -> list[PartT]:
     """Return the parts that have the vendor's own price, which a bid needs; all of them if none has."""
     listed = list(parts)
     return [part for part in listed if not part.price.indicative] or listed

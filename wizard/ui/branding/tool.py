@@ -6,7 +6,7 @@ from collections.abc import Callable, Sequence
 from dataclasses import replace
 from functools import partial
 from pathlib import Path
-from typing import Final, TypeVar
+from typing import Final
 
 from PySide6.QtCore import QTimer
 from PySide6.QtWidgets import QFrame, QHBoxLayout, QVBoxLayout, QWidget
@@ -30,7 +30,6 @@ from wizard.ui.widgets.base import create_button, create_label
 from wizard.ui.widgets.graphics.preview import PdfPreview
 from wizard.ui.widgets.scroll import ScrollArea
 
-_Saved = TypeVar("_Saved")
 _DEBOUNCE_MS: Final = 300
 _WIDE_PAGE_WIDTH = 400
 _NARROW_PAGE_WIDTH = 300
@@ -329,7 +328,7 @@ class BrandingTool(EditingTool):
             write = partial(self._service.save_copy, self.editor.brand, path)
             self._save(write, lambda folder: self.status.setText(tr("Created: {names}", names=str(folder))))
 
-    def _save(self, write: Callable[[], _Saved], on_saved: Callable[[_Saved], None]) -> None:
+    def _save[Saved](self, write: Callable[[], Saved], on_saved: Callable[[Saved], None]) -> None:
         if self._save_job.busy:  # A second save would conflict with the first.
             return
         if self.problems or self.editor.rejected_inputs:

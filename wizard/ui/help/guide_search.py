@@ -85,7 +85,7 @@ def search_sections(sections: Iterable[GuideSection], query: str) -> tuple[Guide
         missing = own_weights.count(0)
         if missing > 1 or not any(own_weights):
             continue
-        score = sum(map(mul, own_weights, rarities)) * (1 + _heading_share(subjects, section))
+        score = sum(map(mul, own_weights, rarities, strict=False)) * (1 + _heading_share(subjects, section))
         text = f"{section.heading} {section.body}"
         score *= _PHRASE_WEIGHT ** sum(first.is_followed_by(second, text) for first, second in pairwise(subjects))
         if section.heading.endswith("?") and len(subjects) < _WORDS_OF_A_QUESTION:

@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from decimal import Decimal
 from fractions import Fraction
-from typing import Any, TypeVar
+from typing import Any
 
 from PySide6.QtCore import QObject, Qt
 
@@ -23,10 +23,8 @@ from wizard.ui.text import i18n
 from wizard.ui.text.i18n import escape_tooltip
 from wizard.ui.text.parsers import INPUT_ERRORS, FieldCodec, describe_input_error
 
-_Record = TypeVar("_Record")
 
-
-class EditableRecordsModel(BaseTableModel[_Record, EditableColumn]):
+class EditableRecordsModel[Record](BaseTableModel[Record, EditableColumn]):
     """One record per row. Subclasses define a record's key, its formatting and the effect of an edit."""
 
     def __init__(
@@ -39,54 +37,54 @@ class EditableRecordsModel(BaseTableModel[_Record, EditableColumn]):
 
     # --- subclass hooks -----------------------------------------------------------------------------------------------
 
-    def record_key(self, record: _Record) -> str:
+    def record_key(self, record: Record) -> str:
         """Return a key that identifies the record regardless of its row."""
         raise NotImplementedError
 
-    def undo_label(self, record: _Record, column: EditableColumn) -> Text:
+    def undo_label(self, record: Record, column: EditableColumn) -> Text:
         """Return the name of an edit in the undo history."""
         raise NotImplementedError
 
-    def apply_edit(self, record: _Record, column: EditableColumn, value: Any) -> Project:
+    def apply_edit(self, record: Record, column: EditableColumn, value: Any) -> Project:
         """Return the project with the edit applied; None reverts it. Raise an input error if it is rejected."""
         raise NotImplementedError
 
-    def is_editable(self, record: _Record, column: EditableColumn) -> bool:
+    def is_editable(self, record: Record, column: EditableColumn) -> bool:
         """Return whether a cell can be edited."""
         raise NotImplementedError
 
-    def display_text(self, record: _Record, column: EditableColumn) -> str:
+    def display_text(self, record: Record, column: EditableColumn) -> str:
         """Return the text displayed in a cell."""
         raise NotImplementedError
 
-    def codec_for(self, record: _Record, column: EditableColumn) -> FieldCodec:
+    def codec_for(self, record: Record, column: EditableColumn) -> FieldCodec:
         """Return the codec that parses a cell's input."""
         return column.entry
 
-    def edit_text(self, record: _Record, column: EditableColumn) -> str:
+    def edit_text(self, record: Record, column: EditableColumn) -> str:
         """Return the initial text of the cell's editor."""
         return column.entry.to_text(column.cell_value(record), i18n.current_language())
 
-    def option_value(self, record: _Record, column: EditableColumn) -> Any:
+    def option_value(self, record: Record, column: EditableColumn) -> Any:
         """Return the record's value in a column that has options."""
         return column.cell_value(record)
 
-    def is_unchanged(self, record: _Record, column: EditableColumn, value: Any) -> bool:
+    def is_unchanged(self, record: Record, column: EditableColumn, value: Any) -> bool:
         """Return whether input is what the cell already has."""
         old = self.edit_text(record, column) if column.options is None else self.option_value(record, column)
         return bool(value == old)
 
-    def tooltip_text(self, record: _Record, column: EditableColumn) -> str:
+    def tooltip_text(self, record: Record, column: EditableColumn) -> str:
         """Return the cell's tooltip."""
         return self.display_text(record, column)
 
-    def text_colour_role(self, record: _Record, column: EditableColumn) -> str | None:
+    def text_colour_role(self, record: Record, column: EditableColumn) -> str | None:
         """Return the theme colour role of the cell's text, or None for the default."""
         return None
 
     # --- records ----------------------------------------------------------------------------------------------------
 
-    def set_records(self, records: Sequence[_Record]) -> None:
+    def set_records(self, records: Sequence[Record]) -> None:
         """Replace the records; rows that remain keep their height and any open editor."""
         before = self._records
         after = tuple(records)
@@ -98,7 +96,7 @@ class EditableRecordsModel(BaseTableModel[_Record, EditableColumn]):
             self.dataChanged.emit(self.index(0, 0), self.index(len(after) - 1, len(self.columns) - 1))
         self._rejected_inputs = rejected_inputs
 
-    def rejected_key(self, record: _Record, column: EditableColumn) -> str:
+    def rejected_key(self, record: Record, column: EditableColumn) -> str:
         """Return the key under which the session stores a cell's rejected input."""
         return f"{self.path}.{self.record_key(record)}.{column.key}"
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Hashable, Iterable, Sequence
-from typing import Any, Final, Generic, Protocol, TypeVar
+from typing import Any, Final, Protocol
 
 from PySide6.QtCore import QAbstractTableModel, QModelIndex, QObject, QPersistentModelIndex, Qt
 
@@ -34,19 +34,15 @@ class ColumnHeader(Protocol):
         """Whether the cells are numbers, which are right-aligned."""
 
 
-_Record = TypeVar("_Record")
-_Column = TypeVar("_Column", bound=ColumnHeader)
-
-
-class BaseTableModel(QAbstractTableModel, Generic[_Record, _Column]):
+class BaseTableModel[Record, Column: ColumnHeader](QAbstractTableModel):
     """Holds the records and columns; subclasses provide the cell data."""
 
-    def __init__(self, columns: Sequence[_Column], parent: QObject | None = None) -> None:
+    def __init__(self, columns: Sequence[Column], parent: QObject | None = None) -> None:
         super().__init__(parent)
         self.columns = tuple(columns)
-        self._records: tuple[_Record, ...] = ()
+        self._records: tuple[Record, ...] = ()
 
-    def record(self, row: int) -> _Record | None:
+    def record(self, row: int) -> Record | None:
         """Return the record of a row."""
         return self._records[row] if 0 <= row < len(self._records) else None
 
@@ -71,7 +67,7 @@ class BaseTableModel(QAbstractTableModel, Generic[_Record, _Column]):
     # --- replacing records --------------------------------------------------------------------------------------------
 
     def _replace_records(
-        self, records: Sequence[_Record], old_keys: Iterable[Hashable], new_keys: Iterable[Hashable]
+        self, records: Sequence[Record], old_keys: Iterable[Hashable], new_keys: Iterable[Hashable]
     ) -> None:
         """Replace the records, matching old and new rows by ``old_keys`` and ``new_keys``.
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
-from typing import Any, Final, Generic, TypeVar
+from typing import Any, Final
 
 from PySide6.QtCore import Qt, Signal
 
@@ -13,33 +13,32 @@ from wizard.ui.models.grid import RECORD_ROLE, AnyModelIndex, BaseTableModel
 from wizard.ui.text.i18n import escape_tooltip, localise
 
 CHECK_COLUMN: Final = 0
-_Record = TypeVar("_Record")
 
 
 @dataclass(frozen=True)
-class RecordColumn(Generic[_Record]):
+class RecordColumn[Record]:
     """A read-only column: its title and the function that formats a record's cell."""
 
     title: Text
-    format_cell: Callable[[_Record], str]
+    format_cell: Callable[[Record], str]
     width: int = 100
     numeric: bool = False
-    format_tooltip: Callable[[_Record], str] | None = None
+    format_tooltip: Callable[[Record], str] | None = None
 
 
-class RecordsModel(BaseTableModel[_Record, RecordColumn[_Record]]):
+class RecordsModel[Record](BaseTableModel[Record, RecordColumn[Record]]):
     """One record per row; ``RECORD_ROLE`` returns the record itself."""
 
     announcement: str | None = None
     """What the cells give a screen reader as their description, while the table announces it."""
 
-    def set_records(self, records: Sequence[_Record]) -> None:
+    def set_records(self, records: Sequence[Record]) -> None:
         """Replace the records and reset the model."""
         self.beginResetModel()
         self._records = tuple(records)
         self.endResetModel()
 
-    def all_records(self) -> tuple[_Record, ...]:
+    def all_records(self) -> tuple[Record, ...]:
         """Return the displayed records."""
         return self._records
 
@@ -58,20 +57,20 @@ class RecordsModel(BaseTableModel[_Record, RecordColumn[_Record]]):
         return record if role == RECORD_ROLE else None
 
 
-class CheckableRecordsModel(RecordsModel[_Record]):
+class CheckableRecordsModel[Record](RecordsModel[Record]):
     """Records with a check box in their first cell. A subclass stores the ticks."""
 
     checks_changed = Signal()
 
-    def is_checkable(self, row: _Record) -> bool:
+    def is_checkable(self, row: Record) -> bool:
         """Return whether a record has a check box."""
         return True
 
-    def is_checked(self, row: _Record) -> bool:
+    def is_checked(self, row: Record) -> bool:
         """Return whether a record is ticked."""
         raise NotImplementedError
 
-    def toggle(self, row: _Record) -> None:
+    def toggle(self, row: Record) -> None:
         """Tick or untick a record."""
         raise NotImplementedError
 

@@ -76,7 +76,7 @@ class RowsModel(BaseTableModel[BaseModel, EditableColumn]):
         }
         if rows is before and rejected_inputs == self._rejected_inputs:
             return
-        changed_rows = list(compress(count(), map(is_not, before, rows)))
+        changed_rows = list(compress(count(), map(is_not, before, rows, strict=False)))
         moved = {id(before[row]) for row in changed_rows} & {id(rows[row]) for row in changed_rows}
         if len(before) != len(rows):
             self.text_cache.clear()

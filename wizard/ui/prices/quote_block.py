@@ -188,7 +188,8 @@ class QuoteBlockEditor(QWidget):
                 self.fields[name].show_error("")
             except InputFault as error:
                 self.fields[name].show_error(describe_input_error(error))
-        self._quote = replace(self._quote, **values | {"count": values.get("count") or 0})
+        changes: dict[str, Any] = values | {"count": values.get("count") or 0}
+        self._quote = replace(self._quote, **changes)
         return len(values) == len(_QUOTE_FIELDS)
 
     # --- the contents ------------------------------------------------------------------------------------------------

@@ -6,15 +6,14 @@ import sys
 import traceback
 from collections.abc import Callable
 from functools import wraps
-from typing import Any, ParamSpec
+from typing import Any
 
 from PySide6.QtCore import QTimer
 
-_Params = ParamSpec("_Params")
 _reported: set[str] = set()
 
 
-def guard_exceptions(handler: Callable[_Params, None]) -> Callable[_Params, None]:
+def guard_exceptions[**Params](handler: Callable[Params, None]) -> Callable[Params, None]:
     """Catch an event handler's exceptions and report each one once, after control returns to the event loop.
 
     An exception that escapes a paint event crashes the process: its traceback keeps the painter alive while the paint
@@ -22,7 +21,7 @@ def guard_exceptions(handler: Callable[_Params, None]) -> Callable[_Params, None
     """
 
     @wraps(handler)
-    def wrapper(*args: _Params.args, **kwargs: _Params.kwargs) -> None:
+    def wrapper(*args: Params.args, **kwargs: Params.kwargs) -> None:
         try:
             handler(*args, **kwargs)
         except Exception as error:  # noqa: BLE001 - every exception is reported, none may reach Qt

@@ -8,7 +8,6 @@ from __future__ import annotations
 
 from collections.abc import Generator
 from inspect import GEN_RUNNING, getgeneratorstate
-from typing import TypeAlias
 
 from PySide6.QtCore import QObject, QRect, QTimer
 from PySide6.QtWidgets import QWidget
@@ -16,7 +15,7 @@ from shiboken6 import isValid
 
 from wizard.ui.runtime.responsiveness import mark_gui_busy
 
-WorkSteps: TypeAlias = Generator[None, None, None]
+type WorkSteps = Generator[None]
 
 _BEING_BUILT = "being_built"
 

@@ -3,13 +3,9 @@
 from __future__ import annotations
 
 from dataclasses import dataclass, replace
-from typing import Generic, TypeVar
 
 from wizard.model.values.text import Text
 from wizard.project.history import UndoHistory
-
-_Value = TypeVar("_Value")
-_Key = TypeVar("_Key")
 
 
 @dataclass(frozen=True, slots=True)
@@ -27,11 +23,11 @@ class RejectedInput:
     """Whether it is a row of fields that still has the focus, and is therefore not marked as an error yet."""
 
 
-class Undoable(Generic[_Value, _Key]):
+class Undoable[Value, Key]:
     """Mixin for an object with an undo history and rejected inputs."""
 
-    rejected_inputs: dict[_Key, RejectedInput]
-    _history: UndoHistory[_Value]
+    rejected_inputs: dict[Key, RejectedInput]
+    _history: UndoHistory[Value]
 
     @property
     def dirty(self) -> bool:
@@ -49,12 +45,12 @@ class Undoable(Generic[_Value, _Key]):
         """The name of the change that redo would restore."""
         return self._history.redo_name
 
-    def _add_rejected(self, key: _Key, rejected: RejectedInput) -> None:
+    def _add_rejected(self, key: Key, rejected: RejectedInput) -> None:
         """Store invalid input as the user's last action."""
         self.rejected_inputs.pop(key, None)
         self.rejected_inputs[key] = replace(rejected, steps_before=self._history.step_count)
 
-    def _rejected_to_undo(self) -> _Key | None:
+    def _rejected_to_undo(self) -> Key | None:
         """Return the key of the last invalid input, unless a change has followed it."""
         for key, rejected in reversed(self.rejected_inputs.items()):
             if rejected.origin is None and rejected.steps_before >= self._history.step_count:

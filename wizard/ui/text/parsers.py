@@ -11,7 +11,7 @@ from dataclasses import dataclass
 from datetime import date
 from decimal import Decimal
 from fractions import Fraction
-from typing import Any, Protocol, TypeVar
+from typing import Any, Protocol
 
 from pydantic import ValidationError
 
@@ -35,7 +35,6 @@ _MAX_AMOUNT = 10**15
 _MARKS = "|".join((*map(re.escape, CURRENCY_SIGNS), *MAGNITUDES))
 _CURRENCY_MARK = re.compile(f"^(?:{_MARKS})|(?:{_MARKS})$")
 _amount_currency: list[str | None] = [DEFAULTS_CURRENCY]
-_Value = TypeVar("_Value")
 
 
 class FieldCodec(Protocol):
@@ -53,7 +52,7 @@ def is_unknown(text: str) -> bool:
     return text.strip().casefold() in {"", "?", "-", "–", "unknown", tr("unknown").casefold()}
 
 
-def require_unambiguous(candidates: Sequence[_Value], text: str, format_value: Callable[[_Value], str]) -> _Value:
+def require_unambiguous[Value](candidates: Sequence[Value], text: str, format_value: Callable[[Value], str]) -> Value:
     """Return the only interpretation of a text; raise an input error if there are none or two."""
     if not candidates:
         raise InputFault(Text("“{text}” is not a number", text=text.strip()[:40]))

@@ -5,7 +5,7 @@ from __future__ import annotations
 import sys
 from collections.abc import Iterator
 from contextlib import contextmanager
-from typing import Protocol, TypeVar, runtime_checkable
+from typing import Protocol, runtime_checkable
 
 from PySide6.QtCore import QEvent, QRectF, Qt
 from PySide6.QtGui import QAccessible, QFocusEvent, QPainter, QPen, QWheelEvent
@@ -34,7 +34,6 @@ from wizard.ui.text.screen_reader import set_accessible_role
 _TAB_REASONS = (Qt.FocusReason.TabFocusReason, Qt.FocusReason.BacktabFocusReason)
 _HEADING_ROLES = ("title", "heading")
 _NUMERIC_ROLES = ("figure", "price", "amount", "change", "small")
-T = TypeVar("T")
 CARD_GAP = 16
 """Distance between cards."""
 _COMBO_FRAME_WIDTH = 56
@@ -212,7 +211,7 @@ def suspend_layout_and_painting(widget: QWidget) -> Iterator[None]:
             widget.setUpdatesEnabled(True)
 
 
-def not_none(value: T | None) -> T:
+def not_none[T](value: T | None) -> T:
     """Assert that an optional value from Qt is not None and return it."""
     assert value is not None
     return value

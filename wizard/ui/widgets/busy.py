@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from contextlib import suppress
-from typing import TypeVar, cast
+from typing import cast
 
 from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QHBoxLayout, QProgressBar, QWidget
@@ -12,8 +12,6 @@ from PySide6.QtWidgets import QHBoxLayout, QProgressBar, QWidget
 from wizard.model.values.progress import track_progress
 from wizard.ui.text.i18n import tr
 from wizard.ui.widgets.base import create_button, create_label
-
-T = TypeVar("T")
 
 
 class DeferredProgressBar(QProgressBar):
@@ -68,7 +66,7 @@ class BusyBar(QWidget):
         self.progress.setValue(percent)
 
 
-def with_busy_bar_progress(widget: QWidget, task: Callable[[], T]) -> Callable[[], T]:
+def with_busy_bar_progress[T](widget: QWidget, task: Callable[[], T]) -> Callable[[], T]:
     """Wrap a background task so that it reports progress to the busy bar of the window containing ``widget``."""
     window = widget.window()
     signals = [

@@ -174,18 +174,25 @@ def _iter_records(sheet: FieldSheet) -> Iterator[VmRecord]:
         **{name: map(mib_to_bytes, numbers(name)) for name in ("provisioned", "used", "total_disk")},
         "cluster": [cluster or pool for cluster, pool in zip(texts("cluster"), pools, strict=True)],
         "power": map(parse_power_state, texts("power")),
-        "excluded": map(_exclusion_reason, texts("name"), texts("folder"), texts("ft_role"), *flags),
+        "excluded": map(_exclusion_reason, texts("name"), texts("folder"), texts("ft_role"), *flags, strict=False),
         "vcpus": map_distinct(_valid_vcpus, numbers("vcpus")),
         "memory": map_distinct(lambda value: mib_to_bytes(value) or None, numbers("memory")),
         "disks": [None if value is None else int(value) for value in numbers("disks")],
         "os": [text or None for text in texts("os")],
         "networks": map(
-            network_names, texts(NETWORK_FIELDS[0]), *map(texts, filter(sheet.has_field, NETWORK_FIELDS[1:]))
+            network_names,
+            texts(NETWORK_FIELDS[0]),
+            *map(texts, filter(sheet.has_field, NETWORK_FIELDS[1:])),
+            strict=False,
         ),
         "firmware": map_distinct(parse_firmware, texts("firmware")),
-        "obstacles": map(_vinfo_obstacles, texts("ft_state"), map_distinct(parse_bool, texts("secure_boot"))),
+        "obstacles": map(
+            _vinfo_obstacles, texts("ft_state"), map_distinct(parse_bool, texts("secure_boot")), strict=False
+        ),
     }
-    return map(VmRecord, *(columns[record_field.name] for record_field in fields(VmRecord)[: len(columns)]))
+    return map(
+        VmRecord, *(columns[record_field.name] for record_field in fields(VmRecord)[: len(columns)]), strict=False
+    )
 
 
 def _vinfo_obstacles(ft_state: str, has_secure_boot: bool | None) -> set[VmObstacle]:

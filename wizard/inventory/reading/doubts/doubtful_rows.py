@@ -102,7 +102,7 @@ def read_vm_rows(
                 "info", sheet.name, Text("{question} Your answer: {answer}", question=doubt.question, answer=chosen)
             )
             continue
-        choices = tuple(map(Choice, ROW_OPTION_FIELDS[doubt.option], doubt.labels))
+        choices = tuple(map(Choice, ROW_OPTION_FIELDS[doubt.option], doubt.labels, strict=False))
         question = Question(doubt.option, doubt.question, choices, is_blocking=False)
         columns.questions.append(question)
         if doubt.option in _MARK_REASONS:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from functools import partial
-from typing import Any, TypeVar
+from typing import Any
 
 from pydantic import BaseModel
 from PySide6.QtCore import QModelIndex, QObject, Qt, Signal
@@ -24,7 +24,6 @@ from wizard.ui.widgets.tables.copying import CopySource, create_cells_mime_data
 from wizard.ui.widgets.tables.row_operations import PasteResult, fill_rows, fill_rows_down, sorted_row_indices
 from wizard.ui.widgets.tables.rows_view import SpreadsheetView
 
-T = TypeVar("T")
 Rows = tuple[BaseModel, ...]
 
 
@@ -279,7 +278,7 @@ class SpreadsheetController(QObject):
 
     # --- background work ----------------------------------------------------------------------------------------------
 
-    def _run_row_task(self, row_count: int, task: Callable[[Rows], T], on_result: Callable[[T], Any]) -> None:
+    def _run_row_task[T](self, row_count: int, task: Callable[[Rows], T], on_result: Callable[[T], Any]) -> None:
         """Run ``task`` on the current rows, retrying if they change meanwhile; it follows an earlier task."""
         if self._worker.busy and not self._model.session.gate.take_input():
             return
