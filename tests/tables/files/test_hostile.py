@@ -158,7 +158,9 @@ def test_memory_limit_stops_worker_if_prescan_misses_sparse_sheet(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     pytest.importorskip("resource", reason="memory is limited on POSIX systems only")
-    path = books.write_raw_workbook(tmp_path / "sparse.xlsx", books.SPARSE_SHEET)
+    # Calamine itself refuses more than 100 million cells.
+    sheet = books.SPARSE_SHEET.replace(b"1048576", b"6000")
+    path = books.write_raw_workbook(tmp_path / "sparse.xlsx", sheet)
     # Disable the prescan so that only the process memory limit applies.
     script = tmp_path / "blind.py"
     script.write_text(

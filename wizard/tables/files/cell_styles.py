@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 import zipfile
-from collections.abc import Collection, Mapping
+from collections.abc import Mapping
 from html import unescape
 from string import ascii_uppercase
 
@@ -16,8 +16,6 @@ _STRIKE = re.compile(rb'<strike(?: val="(?:1|true)")? ?/?>')
 _FONT_ID = re.compile(rb'fontId="(\d{1,6})"')
 _STYLED_CELL = re.compile(rb'<c r="[A-Z]{1,3}(\d{1,7})"(?: t="\w{1,9}")? s="(\d{1,6})"[^<>/]{0,40}><[vif]')
 """The row and the style of a filled cell, as in ``<c r="B7" s="3" t="s"><v>``."""
-_ERROR_CELL = re.compile(rb'<c r="([A-Z]{1,3})(\d{1,7})"[^<>]{0,40} t="e"')
-"""The column and the row of a cell that shows an error, as in ``<c r="B7" s="3" t="e">``."""
 _FORMAT_ID = re.compile(rb'numFmtId="(\d{1,6})"')
 _FORMAT_CODE = re.compile(rb'formatCode="([^"]{1,255})"')
 _SIGN_OR_WORD = re.compile(r"[£-¥₠-⃀čł]|\$(?!-)|[A-Z]\\?[A-Za-z]|k\\?r")
@@ -43,17 +41,6 @@ def rows_with_styles(archive: zipfile.ZipFile, part: str, styles: set[int]) -> l
     with archive.open(part) as stream:
         for text in iter_xml_chunks(stream):
             rows.update(int(row) for row, style in _STYLED_CELL.findall(text) if int(style) in styles)
-    return sorted(rows)
-
-
-def rows_with_errors(archive: zipfile.ZipFile, part: str, skipped: Collection[int]) -> list[int]:
-    """Return the rows of a sheet that show an error such as #N/A outside the ``skipped`` columns."""
-    rows: set[int] = set()
-    with archive.open(part) as stream:
-        for text in iter_xml_chunks(stream):
-            if b' t="e"' in text:
-                cells = _ERROR_CELL.findall(text)
-                rows.update(int(row) for column, row in cells if column_number(column.decode()) not in skipped)
     return sorted(rows)
 
 

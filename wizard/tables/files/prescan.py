@@ -14,7 +14,7 @@ import zlib
 from collections.abc import Iterator
 from contextlib import contextmanager
 from html import unescape
-from typing import IO, Final, NamedTuple
+from typing import IO, Final
 
 from wizard.tables.files import limits
 
@@ -73,15 +73,8 @@ _ATTRIBUTE = re.compile(rb"""(?:[\w.-]+:)?(\w+)\s*=\s*("[^"<]*+"|'[^'<]*+')""")
 _DECLARATION = re.compile(rb"<!(?:DOCTYPE|ENTITY)", re.IGNORECASE)
 
 
-class SheetScan(NamedTuple):
-    """What the scan of a sheet finds that calamine does not report."""
-
-    hidden_rows: list[int]
-    has_errors: bool
-
-
-def validate_xlsx(file: IO[bytes]) -> dict[str, SheetScan]:
-    """Reject a malformed or oversized workbook; return the scan of each sheet.
+def validate_xlsx(file: IO[bytes]) -> dict[str, list[int]]:
+    """Reject a malformed or oversized workbook; return the hidden rows of each sheet.
 
     Raises
     ------
@@ -172,23 +165,20 @@ def _parse_attributes(tag: bytes) -> dict[bytes, bytes]:
     return {name: quoted[1:-1] for name, quoted in _ATTRIBUTE.findall(tag)}
 
 
-def _scan_entry(archive: zipfile.ZipFile, entry: zipfile.ZipInfo) -> SheetScan:
-    """Read an entry to its end, which verifies its checksum, and measure its cell range if it is XML."""
+def _scan_entry(archive: zipfile.ZipFile, entry: zipfile.ZipInfo) -> list[int]:
+    """Return an entry's hidden rows. Reading it to its end verifies its checksum and measures its cell range."""
     hidden: list[int] = []
-    has_errors = False
     with archive.open(entry) as stream:
         if not entry.filename.casefold().endswith((".xml", ".rels")):
             while stream.read(_CHUNK_BYTES):
                 pass
-            return SheetScan(hidden, has_errors)
+            return hidden
         # Measuring takes half as long as reading, and a sheet within the usual range cannot be too large.
         needs_measuring = limits.SHEET_CELLS < _USUAL_RANGE_CELLS
         for text in iter_xml_chunks(stream):
             _reject_entities(text)
             if b":c" in text or _CELL_OUTSIDE_USUAL_RANGE.search(text):
                 needs_measuring = True
-            if b' t="e"' in text:
-                has_errors = True
             if b"hidden=" in text:
                 hidden += [
                     int(row)
@@ -198,7 +188,7 @@ def _scan_entry(archive: zipfile.ZipFile, entry: zipfile.ZipInfo) -> SheetScan:
                 ]
     if needs_measuring:
         _reject_large_range(archive, entry)
-    return SheetScan(hidden, has_errors)
+    return hidden
 
 
 def _reject_large_range(archive: zipfile.ZipFile, entry: zipfile.ZipInfo) -> None:

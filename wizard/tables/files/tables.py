@@ -118,17 +118,16 @@ def normalise_sheet_name(name: str) -> str:
     return folded.removeprefix("tab") if folded.startswith(("tabv", "tabdv")) else folded
 
 
-def build_table(name: str, rows: Iterable[tuple[int, list[Cell]]], error_rows: Iterable[int] = ()) -> RawTable:
+def build_table(name: str, rows: Iterable[tuple[int, list[Cell]]]) -> RawTable:
     """Build a table from rows, dropping blank ones; the first non-empty row is the header.
 
-    A spreadsheet's error becomes an empty cell, and a note names its row. ``error_rows`` are the rows in which the
-    reader has already emptied one.
+    A spreadsheet's error becomes an empty cell, and a note names its row.
     """
-    with_errors = set(error_rows)
+    with_errors = []
     kept = []
     for number, row in rows:
         if not _ERROR_CELLS.isdisjoint(row):
-            with_errors.add(number)
+            with_errors.append(number)
             row = ["" if cell in _ERROR_CELLS else cell for cell in row]
         if any(row) or row.count("") < len(row):
             kept.append((number, row))
@@ -136,7 +135,7 @@ def build_table(name: str, rows: Iterable[tuple[int, list[Cell]]], error_rows: I
         return RawTable(name, (), ())
     first_row, header = kept[0]
     table = RawTable(name, tuple(str(cell) for cell in header), tuple(kept[1:]), first_row=first_row)
-    table = replace(table, error_rows=tuple(sorted(with_errors)))
+    table = replace(table, error_rows=tuple(with_errors))
     return _with_note(table, table.error_rows, _ERROR_NOTE)
 
 
@@ -328,14 +327,12 @@ def _build_source(path: Path, messages: Iterable[dict[str, Any]]) -> ImportSourc
     hidden: list[int] = []
     hidden_sheets: set[str] = set()
     struck: dict[str, list[int]] = {}
-    errors: dict[str, list[int]] = {}
     formats: dict[str, list[tuple[int, str]]] = {}
     merged: dict[str, list[list[int]]] = {}
     for message in messages:
         merged.update(message.get("merged", {}))
         formats.update(message.get("formats", {}))
         struck.update(message.get("struck", {}))
-        errors.update(message.get("errors", {}))
         hidden_sheets.update(message.get("hidden_sheets", ()))
         names = tuple(message.get("sheets", names))
         if "sheet" in message:
@@ -345,7 +342,7 @@ def _build_source(path: Path, messages: Iterable[dict[str, Any]]) -> ImportSourc
         report_progress(message.get("done", 0))
     tables: dict[str, RawTable] = {}
     for name, (rows, hidden) in with_checkpoints(sheets.items()):
-        table = build_table(name, enumerate(rows, 1), errors.get(name, ()))
+        table = build_table(name, enumerate(rows, 1))
         number_formats = tuple((column, code) for column, code in formats.get(name, ()))
         table = replace(table, is_hidden=name in hidden_sheets, number_formats=number_formats)
         table = replace(table, merged_ranges=tuple(map(MergedCells._make, merged.get(name, ()))))

@@ -126,16 +126,13 @@ def _select_sheets(names: Collection[str], wanted: SheetSelection) -> list[str]:
 
 def _read_xlsx(book: IO[bytes], wanted: SheetSelection, writer: _ResultWriter) -> None:
     """Send the requested sheets, preceded by what calamine does not report about their cells."""
-    scans = prescan.validate_xlsx(book)
+    hidden = prescan.validate_xlsx(book)
     with prescan.open_archive(book) as archive:
         parts = prescan.sheet_parts(archive)
         selected = {name: parts[name] for name in _select_sheets(parts, wanted)}
         # Calamine decides whether a sheet with unusual markup is damaged.
         with suppress(ValueError, LookupError):
             _send_styles(archive, selected, writer)
-        with_errors = {name: parts[name] for name, scan in scans.items() if scan.has_errors and name in selected}
-        _send_error_rows(archive, with_errors, wanted, writer)
-    hidden = {name: scan.hidden_rows for name, scan in scans.items()}
     _read_with_calamine(book, wanted, writer, hidden)
 
 
@@ -144,13 +141,6 @@ def _send_styles(archive: ZipFile, parts: Mapping[str, str], writer: _ResultWrit
         writer.send(struck={name: cell_styles.rows_with_styles(archive, part, styles) for name, part in parts.items()})
     if formats := cell_styles.labelled_formats(archive):
         writer.send(formats={name: cell_styles.column_formats(archive, part, formats) for name, part in parts.items()})
-
-
-def _send_error_rows(archive: ZipFile, parts: Mapping[str, str], wanted: SheetSelection, writer: _ResultWriter) -> None:
-    """Send the rows that have an error, because calamine returns an error as an empty cell."""
-    for name, part in parts.items():
-        if rows := cell_styles.rows_with_errors(archive, part, wanted.get(name.strip().casefold(), ())):
-            writer.send(errors={name: rows})
 
 
 def _read_with_calamine(book: IO[bytes], wanted: SheetSelection, writer: _ResultWriter, hidden: HiddenRows) -> None:
@@ -195,7 +185,7 @@ def _iter_rows(sheet: Any, skipped: Sequence[int]) -> Iterator[list[Any]]:
     kept = [column not in skipped for column in range(first, last + 1)]
     longest = limits.CELL_CHARACTERS
     is_complete = all(kept)
-    for row in sheet.iter_rows():
+    for row in sheet.iter_rows(preserve_errors=True):
         cells = row if is_complete else list(compress(row, kept))
         # Checking a whole row at once takes half as long as checking each cell.
         text = "".join([cell for cell in cells if type(cell) is str])
@@ -208,7 +198,10 @@ def _json_cell(cell: Any) -> Any:
         return (cell if cell.isascii() else normalize("NFC", cell))[: limits.CELL_CHARACTERS]
     if isinstance(cell, datetime | date | time):
         return cell.isoformat()
-    return str(cell) if isinstance(cell, timedelta) else cell
+    if isinstance(cell, timedelta):
+        return str(cell)
+    # What remains is a number, a truth value or an error. All errors are treated alike.
+    return cell if isinstance(cell, int | float) else "#N/A"
 
 
 if __name__ == "__main__":
