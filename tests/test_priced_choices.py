@@ -38,7 +38,7 @@ DEALS = {
     "typed": lambda: deal_of(12),
     "discount": lambda: deal_of(6, sizer=own_price_sizer(1), offer__discount_percent=10).propose_services(),
     "short budget": lambda: deal_of(30, budget__net=55_000),
-    "budget that searches": lambda: deal_of(30, budget__net=70_000, stores_trade_offs=False),
+    "budget without stored trade-offs": lambda: deal_of(30, budget__net=70_000),
     "new budget": lambda: with_budget(deal_of(60), 90),
     "budget with data loss": lambda: with_budget(deal_of(8), 80),
     "exceeded budget": lambda: with_budget(deal_of(30), 90).answer({"preferences.subscription": "premium"}),

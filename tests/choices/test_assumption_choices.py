@@ -1,7 +1,6 @@
 """Each open assumption is a question whose answers end it. `tests/test_priced_choices.py` checks their prices."""
 
 import pytest
-from wizard.cli.open_assumptions import assumption_lines
 
 from tests.support.deals import deal_of, with_budget
 from wizard.choices.design.assumption_choices import (
@@ -11,6 +10,8 @@ from wizard.choices.design.assumption_choices import (
     open_assumptions,
     price_answers,
 )
+from wizard.choices.exploration import with_exploration
+from wizard.choices.results.exploring import exploration_lines
 from wizard.model.values.text import ENGLISH
 
 pytestmark = pytest.mark.slow
@@ -18,6 +19,10 @@ pytestmark = pytest.mark.slow
 
 def licensed_deal(*software, guests=20):
     return deal_of(guests, existing__hypervisor="vmware", workload__groups__0__software=software)
+
+
+def explored_lines(deal):
+    return list(exploration_lines(with_exploration(deal.project, deal.complete, deal.sizer), ENGLISH))
 
 
 def answer_keys(deal):
@@ -75,7 +80,7 @@ def test_new_switches_are_offered_only_if_the_design_gets_them(make_deal):
 def test_a_bid_has_no_questions():
     deal = deal_of(6, offer__mode="tender")
     assert not open_assumptions(deal.offer)
-    assert not list(assumption_lines(deal.pricer, ENGLISH))
+    assert not any("assumptions" in line for line in explored_lines(deal))
 
 
 def test_only_licences_above_a_tenth_of_the_total_are_notable():
@@ -88,6 +93,6 @@ def test_the_terminal_prints_the_price_of_licences_beside_the_total():
     *_, prices = price_answers(deal.pricer)
     net = extra_cost_net(prices["windows-new"])
     assert net == deal.design.licence_transfer.if_none_moves_net - deal.design.licence_transfer.additional_net
-    lines = list(assumption_lines(deal.pricer, ENGLISH))
+    lines = explored_lines(deal)
     assert f"    Buy new licences (+{ENGLISH.estimate(net)} EUR)" in lines
     assert "    No growth (same price)" in lines

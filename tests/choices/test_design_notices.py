@@ -43,9 +43,9 @@ def test_only_another_kind_of_storage_is_named():
     assert str(name_other_topology(array, ceph)) == "storage system"
 
 
-@pytest.mark.parametrize(("has_budget", "repeated"), [(False, set()), (True, {"performance"})])
+@pytest.mark.parametrize(("has_budget", "repeated"), [(False, set()), (True, {"economy"})])
 def test_a_standard_that_the_budget_lowers_to_another_is_repeated(has_budget, repeated):
-    budget = size(plain_project(12)).chosen.price.total_net if has_budget else None
+    budget = size(plain_project(12, standard="economy")).chosen.price.total_net if has_budget else None
     pricer = Deal(plain_project(12, budget=budget), stores_trade_offs=False).pricer
     tabs = design_tabs(pricer.project, pricer.assessment)
     prices = {tab.key: pricer.price(tab.change) for tab in tabs if not tab.is_offered}

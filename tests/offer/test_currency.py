@@ -94,7 +94,7 @@ def decimal_fields() -> Iterator[str]:
 
 def test_a_new_decimal_field_of_the_terms_is_known_to_be_money_or_not() -> None:
     others = {name for name in decimal_fields() if name.split("_")[-1] not in ("net", "percent")}
-    assert others == {"kwh_price", "quantity", "spares", "rate", "pue"}
+    assert others == {"kwh_price", "quantity", "spares", "rate", "pue", "each"}
 
 
 @pytest.mark.slow

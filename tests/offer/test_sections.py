@@ -6,7 +6,7 @@ import pytest
 
 from tests.support.days import DAY
 from tests.support.features import SIZER, project_with
-from tests.support.offers.sent_examples import LATER, RELEASES
+from tests.support.offers.sent_examples import LATER, RELEASES, sizer_with_dollar_rate
 from wizard.flow.offers import make_offer
 from wizard.model.inputs.project import Project
 from wizard.model.results.line_keys import base_key
@@ -21,8 +21,8 @@ from wizard.sending.revisions import freeze_revision
 BOOT = "nodes/boot-m2-480gb"
 
 
-def offer_for(project, on=DAY, view="customer"):
-    return make_offer(project, SIZER.size(project, on, depth="offered"), on=on, size=SIZER.size, view=view)
+def offer_for(project, on=DAY, view="customer", sizer=SIZER):
+    return make_offer(project, sizer.size(project, on, depth="offered"), on=on, size=sizer.size, view=view)
 
 
 def sent(project):
@@ -172,7 +172,7 @@ def test_a_revision_of_an_earlier_release_and_its_successor_keep_the_sent_number
     expected = {one.number: one.key for one in revision.positions}
     assert {line.position: line.key for line in as_sent.lines if not line.dropped} == expected
     assert as_sent.total_net == revision.total_net
-    successor = offer_for(with_next_revision(project, "same-hardware"), LATER)
+    successor = offer_for(with_next_revision(project, "same-hardware"), LATER, sizer=sizer_with_dollar_rate())
     if revision.result:  # these revisions have locations and estimates
         # A standby cluster's witness now stands at the standby site, and so in another section.
         staying = {number: key for number, key in expected.items() if not key.startswith("quorum/")}

@@ -324,4 +324,6 @@ def test_every_remark_has_a_test_case() -> None:
     templates = [text for text in templates if "Not in the total" not in text]  # no remark: the terminal prints it
     templates = [text for text in templates if not any(words in text for words in of_servers)]
     templates = [text for text in templates if "binds you" not in text]  # a cable: see test_confirmation.py
+    # See test_own_licences_and_ups.py.
+    templates = [text for text in templates if "estimates the licences" not in text]
     assert uncovered_templates(templates, [sentence for _, sentence, *_ in REMARK_CASES]) == []

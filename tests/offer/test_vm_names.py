@@ -127,7 +127,7 @@ def test_no_edition_or_format_has_a_name_after_a_sent_revision(unlisted):
     contents = render(offer, columns=next(iter(bundled_layouts())))
     for edition in set(EDITIONS) - {"complete", "slides"}:
         contents |= render(offer, "de", kinds=("pdf", "docx"), edition=edition)
-    assert sum(name.endswith(".pdf") for name in contents) == len(EDITIONS) - 2
+    assert sum(name.endswith(".pdf") for name in contents) == len(set(EDITIONS) - {"slides"})
     assert {name.rpartition(".")[2] for name in contents} == set(FILE_KINDS)
     assert files_with(NAME, contents) == set()
     assert files_with("is estimated.", contents)

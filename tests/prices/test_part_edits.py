@@ -13,7 +13,7 @@ from wizard.model.parts.catalogue import Catalogue
 from wizard.model.values.faults import InputFault
 from wizard.model.values.text import ENGLISH
 from wizard.persistence import files
-from wizard.persistence.catalogues import bundled_catalogue, read_catalogue
+from wizard.persistence.catalogues import bundled_catalogue, read_catalogue, with_price_levels
 from wizard.persistence.faults import FileFault, SaveFault
 from wizard.persistence.languages import language
 from wizard.persistence.projects import read_project
@@ -120,7 +120,7 @@ def test_service_switches_between_the_saved_and_the_bundled_catalogue(tmp_path):
     calls = []
     service = CatalogueService(lambda: calls.append(1))
     assert (service.active_path, service.read_active()[0]) == (None, BUNDLED)
-    catalogue = edit_field(BUNDLED, "net", D("321.00"))
+    catalogue = with_price_levels(edit_field(BUNDLED, "net", D("321.00")))
     assert service.save_edits(catalogue, None).path == service.default_path == tmp_path / "settings" / "catalogue.json"
     assert own_sizer().catalogue == catalogue == service.read_active()[0]
     assert service.activate_catalogue(None) == (BUNDLED, None)
@@ -136,7 +136,7 @@ def test_a_change_to_the_bundled_catalogue_never_replaces_one_that_was_turned_of
     service.activate_catalogue(None)
     paths = {service.change_active(lambda read, net=net: edit_field(read, "net", D(net))).path.name for net in (1, 2)}
     assert paths == {"catalogue1.json"}
-    assert read_catalogue(first) == own
+    assert read_catalogue(first) == with_price_levels(own)
 
 
 def test_a_full_disk_leaves_the_active_catalogue_unchanged(monkeypatch):
@@ -151,7 +151,7 @@ def test_a_full_disk_leaves_the_active_catalogue_unchanged(monkeypatch):
         patch.setattr(files.os, "fsync", raise_disk_full)
         with pytest.raises(SaveFault, match="No space left"):
             service.save_edits(edit_field(first, "net", D("1.00")), origin)
-    assert service.read_active()[0] == first
+    assert service.read_active()[0] == with_price_levels(first)
 
 
 def test_a_catalogue_that_cannot_be_read_is_not_used(tmp_path):

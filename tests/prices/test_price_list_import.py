@@ -13,7 +13,7 @@ from wizard.flow.sizing import Sizer, own_sizer
 from wizard.model.parts.price_mapping import PriceMapping
 from wizard.model.values.text import ENGLISH
 from wizard.offer.items.position_edits import change_terms
-from wizard.persistence.catalogues import bundled_catalogue, read_catalogue, write_catalogue
+from wizard.persistence.catalogues import bundled_catalogue, read_catalogue, with_price_levels, write_catalogue
 from wizard.persistence.faults import FileFault
 from wizard.persistence.rulebook import bundled_rulebook
 from wizard.persistence.settings import FOLDER_VARIABLE, Settings, read_settings, write_settings
@@ -119,7 +119,7 @@ def test_imported_prices_do_not_block_a_binding_offer(german, tmp_path):
     catalogue, _, _ = import_price_list(german, CATALOGUE, DAY)
     catalogue = with_rate(catalogue, "CHF", D("1.07"), DAY)
     write_catalogue(catalogue, tmp_path / "own.json")
-    assert read_catalogue(tmp_path / "own.json") == catalogue
+    assert read_catalogue(tmp_path / "own.json") == with_price_levels(catalogue)
     from tests.support.documents import sample
 
     project = change_terms(sample.project(), mode="binding")
@@ -137,7 +137,7 @@ def test_sizer_uses_the_catalogue_from_the_settings(german, monkeypatch, tmp_pat
     catalogue, _, _ = import_price_list(german, CATALOGUE, DAY)
     write_catalogue(catalogue, tmp_path / "own.json")
     write_settings(Settings(catalogue=str(tmp_path / "own.json")))
-    assert own_sizer().catalogue == catalogue
+    assert own_sizer().catalogue == with_price_levels(catalogue)
     (tmp_path / "own.json").write_text("{", encoding="utf-8")
     with pytest.raises(FileFault):
         own_sizer()

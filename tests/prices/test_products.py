@@ -9,7 +9,7 @@ from tests.support.prices.makers import import_rows, rows_of
 from wizard.model.parts.server_options import is_option_for, options_for
 from wizard.model.parts.servers import Server
 from wizard.model.values.text import ENGLISH
-from wizard.persistence.catalogues import bundled_catalogue, read_catalogue, write_catalogue
+from wizard.persistence.catalogues import bundled_catalogue, read_catalogue, with_price_levels, write_catalogue
 from wizard.prices.catalogue.part_edits import change_part
 from wizard.prices.parts.described_parts import sketch_part
 from wizard.prices.parts.part_sketches import sketch_of
@@ -106,7 +106,7 @@ def test_numbers_that_differ_only_in_punctuation_are_two_parts():
 def test_products_are_saved_and_other_catalogues_get_no_new_field(tmp_path):
     catalogue = import_rows([*MODULES, *rows_of("HPE", [("1000W Titanium power supply kit", 400)])]).catalogue
     write_catalogue(catalogue, tmp_path / "own.json")
-    assert read_catalogue(tmp_path / "own.json") == catalogue
+    assert read_catalogue(tmp_path / "own.json") == with_price_levels(catalogue)
     assert not any(name in json.dumps(BUNDLED.model_dump(mode="json")) for name in ("class_id", '"accessories"'))
 
 

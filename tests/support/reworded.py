@@ -34,9 +34,9 @@ def reword_all_texts():
 
 def stored_state(project):
     """Return everything that follows from a project's stored references, without any wording."""
+    from tests.support.offers.sent_examples import sizer_with_dollar_rate
     from wizard.documents.proofs.collect import collect_proofs
     from wizard.flow.offers import make_offer
-    from wizard.flow.sizing import bundled_sizer
     from wizard.model.inputs.revisions import is_unchanged_since_sent
     from wizard.model.inputs.tender import Answer, Requirement
     from wizard.offer.checks.accepted_warnings import acceptance_reason, warning_keys
@@ -46,7 +46,7 @@ def stored_state(project):
     from wizard.tender.answering.answers import apply_bidder_answers
     from wizard.tender.answering.confirmation import design_digest
 
-    offer = make_offer(project, bundled_sizer().size(project, DAY, depth="offered"), on=DAY, view="internal")
+    offer = make_offer(project, sizer_with_dollar_rate().size(project, DAY, depth="offered"), on=DAY, view="internal")
     # A warning of an earlier release may be advice today.
     causes = [cause for finding in offer.sized.findings for cause in finding.causes]
     causes = [cause for cause in causes if cause.level == "warning" or acceptance_reason(project.offer, cause)]

@@ -104,7 +104,7 @@ BOUNDARY_CASES = [
     (
         "availability.rpo_minutes",
         with_availability(rpo_minutes=15),
-        "data loss of up to 1 h instead of 15 min when a node fails",
+        "data loss of up to 60 min instead of 15 min when a node fails",
     ),
     ("availability.rpo_minutes", with_availability(rpo_minutes=1440), None),
     ("availability.node_failures", with_availability(node_failures=1), None),

@@ -71,7 +71,9 @@ def test_an_accepted_revision_keeps_its_servers_for_half_the_vms():
 
 @pytest.mark.parametrize(("listed", "size"), [(["ram-rdimm-96"], 96), (["ram-rdimm-96", "ram-rdimm-64"], 64)])
 def test_an_example_price_never_replaces_the_sellers_own(standby, listed, size):
-    assert modules_of(with_more_vms(standby, sizer_with_own(*listed)), 1)[1] == size
+    # At this surcharge, the modules are too dear, but the cluster is not sized again.
+    deal = with_more_vms(standby, sizer_with_own(*listed), **{"kept.surcharge": Decimal("0.45")})
+    assert modules_of(deal, 1)[1] == size
 
 
 def test_a_cluster_that_is_too_dear_is_sized_again_although_the_rest_dilutes_it(standby):

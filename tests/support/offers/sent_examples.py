@@ -3,6 +3,7 @@
 import re
 from dataclasses import replace
 from datetime import timedelta
+from decimal import Decimal
 from functools import cache
 
 from tests.support.days import DAY
@@ -16,6 +17,7 @@ from wizard.model.inputs.project import Project
 from wizard.model.values.text import ENGLISH
 from wizard.offer.items.position_edits import change_terms
 from wizard.persistence.projects import project_text, read_project
+from wizard.prices.currencies import with_rate
 from wizard.sending.revisions import freeze_revision
 
 EXAMPLES = {path.stem: path for path in sorted((DEALS).glob("*.json"))}
@@ -57,3 +59,9 @@ def runbook_of(project):
     """Return the runbook with each command on one line, and with ordinary spaces."""
     _, files = handover_of(project, SIZER)
     return re.sub(r" *\\\n *|\xa0", " ", files["runbook.md"].decode())
+
+
+@cache
+def sizer_with_dollar_rate():
+    """Return the bundled sizer with the rate that the next revision of a deal in dollars needs."""
+    return replace(SIZER, catalogue=with_rate(SIZER.catalogue, "USD", Decimal("0.9"), DAY))

@@ -36,6 +36,7 @@ HOSTS = {
 }
 HOSTS_WITH_FREE_SLOTS = {**HOSTS, "sockets": 2, "memory_type": "DDR4", "free_memory_slots": 16}
 TOO_MUCH_FOR_HOSTS = {"groups": [{**VMS, "count": 30, "memory": "20 GiB"}], "years": 0}
+TOO_MUCH_FOR_ONE_MORE = {"groups": [{**VMS, "count": 34, "memory": "20 GiB"}], "years": 0}
 RUNNING = {"servers": [HOSTS], "keep_nodes": True, "topology": "hci-ceph"}
 ROOMS = {
     "sites": [OFFICE, {"name": "Annex"}, {"name": "Gate", "role": "witness"}],
@@ -57,7 +58,7 @@ DEALS = {
     "vmware": {"existing": {"servers": [HOSTS], "keep_nodes": True, "hypervisor": "vmware"}},
     "running": {"existing": RUNNING},
     "more memory": {"existing": {**RUNNING, "servers": [HOSTS_WITH_FREE_SLOTS]}, "workload": TOO_MUCH_FOR_HOSTS},
-    "two more nodes": {"existing": {**RUNNING, "way": "nodes"}, "workload": TOO_MUCH_FOR_HOSTS},
+    "two more nodes": {"existing": {**RUNNING, "way": "nodes"}, "workload": TOO_MUCH_FOR_ONE_MORE},
     "conversion": {
         "existing": {**RUNNING, "topology": "cluster-replicated", "switch_gbps": 25},
         "preferences": {"topology": "hci-ceph"},
