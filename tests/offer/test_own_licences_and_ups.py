@@ -50,7 +50,7 @@ def project_of(count=82, software="windows-server", sites=(None,)):
 
 def picked(project, *rows, catalogue=SIZER.catalogue):
     for row in rows:
-        catalogue, project = with_licence_or_ups(row, MAPPING, catalogue, project, DAY)
+        catalogue, project, _ = with_licence_or_ups(row, MAPPING, catalogue, project, DAY)
     return catalogue, project
 
 
@@ -176,7 +176,7 @@ def test_a_binding_offer_sells_the_own_licence_again_although_a_cheaper_one_is_l
 
 @pytest.mark.slow
 def test_the_estimate_beside_the_offer_follows_the_selling_price_and_never_shows_the_cost():
-    catalogue, project = with_licence_or_ups(DATACENTER, PriceMapping(), SIZER.catalogue, project_of(), DAY)
+    catalogue, project, _ = with_licence_or_ups(DATACENTER, PriceMapping(), SIZER.catalogue, project_of(), DAY)
     project = with_answers(on_five_nodes(project), {"licences.in_offer": False})
     with pytest.raises(InputFault, match="only the purchase price"):
         pdf(offer_of(catalogue, project), ENGLISH)

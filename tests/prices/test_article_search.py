@@ -1,5 +1,6 @@
 """An import keeps every priced row, and the search finds it beside the articles that were saved from offers."""
 
+from dataclasses import replace
 from datetime import timedelta
 from decimal import Decimal
 
@@ -7,7 +8,7 @@ import pytest
 
 from tests.support.commands import run_command
 from tests.support.days import DAY
-from tests.support.deals import deal_of
+from tests.support.deals import SIZER, Deal, deal_of
 from tests.support.prices.article_lists import ARTICLES, HEADINGS, catalogue_with, filler_rows, write_list
 from tests.support.prices.price_lists import read_price_list
 from wizard.engine.revisions.fingerprint import fingerprint
@@ -27,7 +28,7 @@ from wizard.prices.catalogue.typed_prices import has_prices_to_keep, with_typed_
 from wizard.prices.currencies import with_rate
 from wizard.prices.price_lists import price_list_import, selection
 from wizard.prices.search.hits import MAX_HITS, find_hits
-from wizard.prices.search.picking import pick_hit
+from wizard.prices.search.picking import pick_hit, project_with_hit_as_part, with_hit_as_part
 
 EMPTY = Project(format="rackwright-project/1")
 
@@ -223,3 +224,38 @@ def test_the_terminal_imports_a_list_without_parts_and_prints_its_hits(tmp_path)
     ]
     assert catalogue_of(tmp_path / "own.json").price_lists[0].rows not in settings_path().read_text(encoding="utf-8")
     assert run_command("prices", path, "--find", "veeam").returncode == 2
+
+
+PART_ROWS = (
+    "4720007;Microsoft;DC-16;Windows Server 2025 Datacenter 16 Core ROK;Neu;4590,00;12",
+    "4720008;Microsoft;DC-24;Windows Server 2025 Datacenter 24 Core ROK;Neu;6900,00;12",
+    "4720009;APC;SRT8K;APC Smart-UPS SRT 8000VA RM 230V;Neu;5690,00;12",
+    "4720010;APC;SRT1K5;APC Smart-UPS SRT 1500VA RM 230V;Neu;990,00;12",
+)
+
+
+@pytest.mark.parametrize(
+    ("query", "software", "unit_net"),
+    [
+        ("datacenter 16", ["windows-server"], Decimal("5278.50")),
+        ("datacenter 24", ["windows-server"], 7935),
+        ("srt8k", [], Decimal("6543.50")),
+        ("datacenter 16", [], None),
+        ("srt1k5", [], None),
+        ("fortigate", [], None),
+    ],
+)
+def test_a_hit_becomes_the_licence_or_the_ups_only_if_the_design_uses_it(tmp_path, query, software, unit_net):
+    imported_on = DAY - timedelta(days=10)
+    catalogue = catalogue_with(write_list(tmp_path, (*ARTICLES, *PART_ROWS)), on=imported_on)
+    hit = hits_of(catalogue, query)[0]
+    before = deal_of(80, workload__groups__0__software=software).project
+    project = project_with_hit_as_part(before, replace(SIZER, catalogue=catalogue), hit, DAY)
+    if unit_net is None:
+        assert project is None
+        return
+    updated = with_hit_as_part(catalogue, project, hit)
+    bill = Deal(project, replace(SIZER, catalogue=updated)).offer.sized.bill
+    (line,) = (line for line in bill if hit.description in str(line.text))
+    assert (line.unit_net, line.price_date) == (unit_net, imported_on)
+    assert find_hits(updated, "", OfferTerms(), DAY).searched == 9

@@ -9,7 +9,7 @@ from PySide6.QtWidgets import QApplication, QPushButton
 
 from tests.support.days import DAY
 from tests.support.deals import deal_of
-from tests.support.prices.article_lists import catalogue_with, write_list
+from tests.support.prices.article_lists import ARTICLES, catalogue_with, write_list
 from tests.support.ui.fakes import Answers
 from tests.support.ui.offer_page import items_tab, show_offer_page
 from tests.support.ui.prices_tool import open_prices_tool
@@ -90,3 +90,22 @@ def test_a_list_without_parts_can_be_used(open_window, tmp_path):
     (mapping,) = CatalogueService().read_active()[0].price_lists
     assert mapping.rows
     assert mapping.rows not in settings_path().read_text(encoding="utf-8")
+
+
+def test_a_picked_licence_replaces_the_estimate_and_leaves_the_servers(open_window, tmp_path):
+    path = tmp_path / "own.json"
+    row = "4720007;Microsoft;DC-16;Windows Server 2025 Datacenter 16 Core ROK;Neu;4590,00;12"
+    write_catalogue(catalogue_with(write_list(tmp_path, (*ARTICLES, row))), path)
+    write_settings(Settings(catalogue=str(path)))
+    person = open_window(replace(build_services(), today=lambda: DAY))
+    show_offer_page(person, deal_of(80, workload__groups__0__software=["windows-server"]).project)
+    hardware = person.session.assessment.chosen.configuration
+
+    open_menu(person)
+    press(person, *"datacenter", Qt.Key.Key_Return)
+    person.wait()
+    design = person.session.assessment.chosen
+    assert [line.purchase_net for line in design.bill if line.group == "licences"] == [4590]
+    assert design.configuration == hardware
+    assert not person.session.project.offer.positions
+    assert [licence.cores for licence in catalogue_of(path).licences] == [16]

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 from datetime import date
+from typing import NamedTuple
 
 from wizard.engine.licences.cores_to_license import EDITIONS
 from wizard.model.imported.price_list import PriceList, PriceRow
@@ -19,9 +20,18 @@ from wizard.prices.price_lists.price_list_import import apply_price_list, with_a
 from wizard.prices.reading.licences_and_ups import describe_licence
 
 
+class PickedPart(NamedTuple):
+    """A row as a part of the catalogue."""
+
+    catalogue: Catalogue
+    project: Project
+    """It asks for such a part."""
+    part_id: str
+
+
 def with_licence_or_ups(
     row: PriceRow, mapping: PriceMapping, catalogue: Catalogue, project: Project, on: date, *, file: str = ""
-) -> tuple[Catalogue, Project] | None:
+) -> PickedPart | None:
     """Return the catalogue in which a row is the licence or a UPS, and the project that offers it.
 
     The result is None for an ordinary article. That includes a licence for software that no VM runs, and a row that an
@@ -49,7 +59,7 @@ def with_licence_or_ups(
         return None
     if not catalogue.indicative:
         updated = updated.model_copy(update={"label": catalogue.label})  # It names the last whole list.
-    return _with_part_on_sale(updated, part), with_answers(project, answers)
+    return PickedPart(_with_part_on_sale(updated, part), with_answers(project, answers), part.id)
 
 
 def _list_of_one(row: PriceRow, class_id: str, mapping: PriceMapping, file: str) -> PriceList:

@@ -2,12 +2,17 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+from datetime import date
+
+from wizard.flow.sizing import Sizer
 from wizard.model.inputs.project import Project
 from wizard.model.parts.catalogue import Catalogue
 from wizard.model.values.exchange import MissingRate, MissingRateFault
 from wizard.model.values.faults import InputFault
 from wizard.model.values.text import Text
 from wizard.offer.items.position_edits import add_position
+from wizard.prices.price_lists.own_licences_and_ups import PickedPart, with_licence_or_ups
 from wizard.prices.search.hits import Hit
 
 
@@ -29,3 +34,33 @@ def pick_hit(project: Project, catalogue: Catalogue, hit: Hit) -> Project:
     fields = {name: value for name, value in hit.fields.items() if value not in (None, "")}
     text = fields.pop("text", "")
     return add_position(project, text, **fields)
+
+
+def project_with_hit_as_part(project: Project, sizer: Sizer, hit: Hit, on: date) -> Project | None:
+    """Return the project that offers a hit as its Microsoft licence or UPS; it needs :func:`with_hit_as_part`.
+
+    The result is None if the design would not use that part, such as a UPS that is too small. The hit is then an
+    ordinary article, so that the seller always finds it in the offer.
+    """
+    picked = _as_part(sizer.catalogue, project, hit)
+    if picked is None:
+        return None
+    design = replace(sizer, catalogue=picked.catalogue.on_sale).size(picked.project, on, depth="design").chosen
+    if design is None or all(line.part != picked.part_id for line in design.bill):
+        return None
+    return picked.project
+
+
+def with_hit_as_part(catalogue: Catalogue, project: Project, hit: Hit) -> Catalogue:
+    """Return the catalogue in which a hit is a project's Microsoft licence or UPS."""
+    picked = _as_part(catalogue, project, hit)
+    return catalogue if picked is None else picked.catalogue
+
+
+def _as_part(catalogue: Catalogue, project: Project, hit: Hit) -> PickedPart | None:
+    if hit.row is None or hit.stored is None or hit.lacks_rate or hit.price is None:
+        return None
+    source = hit.stored.source
+    # The price is as old as its list, not as the day on which it is picked.
+    mapping = hit.stored.mapping.model_copy(update={"valid_until": source.valid_until})
+    return with_licence_or_ups(hit.row, mapping, catalogue, project, source.imported_on, file=source.file)

@@ -4,9 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
-from wizard.choices.configurator.keeping import keeping_with_catalogue
+from wizard.model.inputs.project import Project
 from wizard.model.parts.catalogue import Catalogue
-from wizard.model.results.design import Design
 from wizard.model.values.text import Text
 from wizard.ui.runtime.worker import run_and_wait
 from wizard.ui.state.services import error_lines
@@ -18,11 +17,11 @@ def save_catalogue_change(
     session: Session,
     change: Callable[[Catalogue], Catalogue],
     name: Text,
-    kept: Design | None = None,
+    project: Project | None = None,
     *,
     status: str = "",
 ) -> str:
-    """Change, save and use the catalogue; the offer keeps the design ``kept``. Return the reason if that fails.
+    """Change, save and use the catalogue; ``project`` then becomes the current one. Return the reason if that fails.
 
     The window shows ``status`` once it has been rebuilt with the new catalogue.
     """
@@ -34,7 +33,7 @@ def save_catalogue_change(
     elif result.fault is not None:
         return " ".join(error_lines(result.fault, i18n.current_language()))
     else:
-        if kept is not None:
-            session.apply_change(keeping_with_catalogue(session.project, kept), name)
+        if project is not None:
+            session.apply_change(project, name)
         session.catalogue_saved.emit(status)
     return ""

@@ -9,10 +9,12 @@ from PySide6.QtCore import QEvent, QObject, Qt, QTimer, Signal
 from PySide6.QtGui import QKeyEvent, QMouseEvent, QShowEvent
 from PySide6.QtWidgets import QAbstractItemView, QVBoxLayout, QWidget
 
+from wizard.choices.configurator.keeping import keeping_with_catalogue
+from wizard.model.inputs.project import Project
 from wizard.model.values.faults import InputFault
 from wizard.model.values.text import Text
 from wizard.prices.search.hits import Hit, SearchResult, find_hits
-from wizard.prices.search.picking import pick_hit
+from wizard.prices.search.picking import pick_hit, project_with_hit_as_part
 from wizard.ui.models.records import RecordColumn
 from wizard.ui.runtime.exception_guard import guard_exceptions
 from wizard.ui.runtime.scheduler import StepScheduler
@@ -60,6 +62,8 @@ class ItemSearch(QWidget):
 
     added = Signal(str)
     """Carries the key of the new item."""
+    part_picked = Signal(object, object)
+    """Carries a hit that becomes the Microsoft licence or the UPS, and the project that offers it."""
     removal_requested = Signal(object)
     """Carries a saved article."""
     resized = Signal()
@@ -151,9 +155,12 @@ class ItemSearch(QWidget):
     def _add_current_hit(self) -> None:
         session = self._session
         hit = self._current_hit()
-        if hit is None:
+        if hit is None or not session.gate.catch_up():
             return
         try:
+            if (with_part := self._project_with_part(hit)) is not None:
+                self.part_picked.emit(hit, with_part)
+                return
             project = pick_hit(session.project, session.services.sizer().catalogue, hit)
         except InputFault as fault:
             show_text(self.message, " ".join(error_lines(fault, i18n.current_language())))
@@ -161,6 +168,15 @@ class ItemSearch(QWidget):
             return
         self.added.emit(project.offer.positions[-1].id)
         session.apply_change(project, Text("Item added"))
+
+    def _project_with_part(self, hit: Hit) -> Project | None:
+        session = self._session
+        design = None if session.assessment is None else session.assessment.chosen
+        if design is None:
+            return None
+        # Adding an item never changes the servers, although other licence prices could favour other processors.
+        project = keeping_with_catalogue(session.project, design)
+        return project_with_hit_as_part(project, session.services.sizer(), hit, session.services.today())
 
     def eventFilter(self, watched: QObject, event: QEvent) -> bool:
         """Handle the keys that the menu would otherwise take for its own entries."""
