@@ -197,8 +197,8 @@ def test_a_migration_is_neither_promised_nor_excluded_unless_it_is_sold_or_neede
     project = tiny_project("two more nodes")
     assert plain(offer_of(project).work_scope.vm_summary) == "The system is sized for 34 running VMs."
     with_migration = with_service(project, "migration", 0, 1000, ENGLISH, least_days=2)
-    assert vm_table(with_migration) == {"Migrated": [("Applications", 30)]}
-    assert plain(offer_of(with_migration).work_scope.vm_summary) == "The system is sized for 30 running VMs."
+    assert vm_table(with_migration) == {"Migrated": [("Applications", 34)]}
+    assert plain(offer_of(with_migration).work_scope.vm_summary) == "The system is sized for 34 running VMs."
 
 
 def test_the_vm_table_says_which_vms_have_a_failover():
