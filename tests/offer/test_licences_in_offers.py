@@ -47,7 +47,7 @@ def test_licences_add_to_the_total_only_as_items():
         ("04.0020", 40, "year"),
     ]
     caveat = " SQL Server is not counted."
-    caveat += " The licence count is subject to confirmation; client access licences (CALs) are extra."
+    caveat += " The licence count is subject to confirmation, and leaves out client access licences (CALs)."
     caveat += " Licensing per VM needs Software Assurance, also for the CALs."
     per_host = beside.sized.windows_licensing.per_host_net
     assert str(licence_note(beside.sized, str)) == (

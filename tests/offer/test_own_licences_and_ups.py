@@ -116,7 +116,8 @@ def test_an_ordinary_article_changes_nothing(row):
 def test_the_fewest_units_win_and_then_the_own_ups(watts, model):
     dear = replace(UPS, purchase_net=Decimal(7000))
     need = UpsNeed(typical_watts=2800, maximum_watts=watts, watts=watts, va=watts, minutes=16)
-    units = cheapest_ups(need, context_of(*picked(project_of(), dear)))
+    catalogue, _ = picked(project_of(), dear)
+    units = cheapest_ups(need, context_of(catalogue, project_of()))
     assert (units.part.id, units.sharing) == (model, 1)
 
 

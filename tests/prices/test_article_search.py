@@ -16,6 +16,7 @@ from wizard.model.inputs.offer_terms import OfferTerms
 from wizard.model.inputs.project import Project
 from wizard.model.parts.catalogue import SavedArticle
 from wizard.model.parts.price_mapping import PriceMapping
+from wizard.model.results.licence_notes import licence_note
 from wizard.model.values.exchange import MissingRateFault
 from wizard.model.values.faults import FileFault, InputFault
 from wizard.model.values.text import ENGLISH
@@ -229,33 +230,63 @@ def test_the_terminal_imports_a_list_without_parts_and_prints_its_hits(tmp_path)
 PART_ROWS = (
     "4720007;Microsoft;DC-16;Windows Server 2025 Datacenter 16 Core ROK;Neu;4590,00;12",
     "4720008;Microsoft;DC-24;Windows Server 2025 Datacenter 24 Core ROK;Neu;6900,00;12",
+    "4720011;Microsoft;ST-16;Windows Server 2025 Standard 16 Core ROK;Neu;800,00;12",
     "4720009;APC;SRT8K;APC Smart-UPS SRT 8000VA RM 230V;Neu;5690,00;12",
     "4720010;APC;SRT1K5;APC Smart-UPS SRT 1500VA RM 230V;Neu;990,00;12",
 )
 
 
-@pytest.mark.parametrize(
-    ("query", "software", "unit_net"),
-    [
-        ("datacenter 16", ["windows-server"], Decimal("5278.50")),
-        ("datacenter 24", ["windows-server"], 7935),
-        ("srt8k", [], Decimal("6543.50")),
-        ("datacenter 16", [], None),
-        ("srt1k5", [], None),
-        ("fortigate", [], None),
-    ],
-)
-def test_a_hit_becomes_the_licence_or_the_ups_only_if_the_design_uses_it(tmp_path, query, software, unit_net):
-    imported_on = DAY - timedelta(days=10)
-    catalogue = catalogue_with(write_list(tmp_path, (*ARTICLES, *PART_ROWS)), on=imported_on)
+def picked_as_part(catalogue, query, project):
+    """Return the deal after a pick; None for an ordinary article."""
     hit = hits_of(catalogue, query)[0]
-    before = deal_of(80, workload__groups__0__software=software).project
-    project = project_with_hit_as_part(before, replace(SIZER, catalogue=catalogue), hit, DAY)
-    if unit_net is None:
-        assert project is None
-        return
-    updated = with_hit_as_part(catalogue, project, hit)
-    bill = Deal(project, replace(SIZER, catalogue=updated)).offer.sized.bill
-    (line,) = (line for line in bill if hit.description in str(line.text))
-    assert (line.unit_net, line.price_date) == (unit_net, imported_on)
-    assert find_hits(updated, "", OfferTerms(), DAY).searched == 9
+    project = project_with_hit_as_part(project, replace(SIZER, catalogue=catalogue), hit, DAY)
+    if project is None:
+        return None
+    return Deal(project, replace(SIZER, catalogue=with_hit_as_part(catalogue, project, hit)))
+
+
+def parts_under(deal, heading):
+    return [
+        (line.article.number, line.unit_net)
+        for line in deal.design.bill
+        if line.group == heading and line.article.number
+    ]
+
+
+@pytest.fixture
+def with_part_rows(tmp_path):
+    return catalogue_with(write_list(tmp_path, (*ARTICLES, *PART_ROWS)), on=DAY - timedelta(days=10))
+
+
+@pytest.mark.parametrize("guests", [4, 80])
+@pytest.mark.parametrize(("number", "unit_net"), [("DC-16", Decimal("5278.50")), ("DC-24", 7935), ("ST-16", 920)])
+def test_the_picked_edition_is_sold_even_if_the_other_is_cheaper(with_part_rows, guests, number, unit_net):
+    deal = picked_as_part(
+        with_part_rows, number, deal_of(guests, workload__groups__0__software=["windows-server"]).project
+    )
+    assert parts_under(deal, "licences") == [(number, unit_net)]
+    assert {line.price_date for line in deal.design.bill if line.group == "licences"} == {DAY - timedelta(days=10)}
+    assert "per VM" not in str(licence_note(deal.design, str))
+    assert find_hits(deal.sizer.catalogue, "", OfferTerms(), DAY).searched == 10
+
+
+def test_the_picked_ups_is_sold_although_a_cheaper_one_suffices_or_another_was_sent(with_part_rows):
+    small = picked_as_part(with_part_rows, "SRT1K5", deal_of(3).project)
+    assert parts_under(small, "ups") == [("SRT1K5", Decimal("1138.50"))]
+    for project in (small.project, small.send().project):
+        large = picked_as_part(small.sizer.catalogue, "SRT8K", project)
+        assert parts_under(large, "ups") == [("SRT8K", Decimal("6543.50"))]
+
+
+def test_a_ups_that_is_too_small_is_refused(with_part_rows):
+    with pytest.raises(InputFault, match="too small"):
+        picked_as_part(with_part_rows, "SRT1K5", deal_of(400).project)
+
+
+@pytest.mark.parametrize("query", ["DC-16", "fortigate"])
+def test_a_licence_without_its_vms_is_an_ordinary_article(with_part_rows, query):
+    assert picked_as_part(with_part_rows, query, deal_of(8).project) is None
+
+
+def test_a_hit_says_that_its_period_is_charged_once(catalogue):
+    assert str(hits_of(catalogue, "threat")[0].remark) == "1 year: charged once, unless you change Billing"

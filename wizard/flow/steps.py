@@ -400,7 +400,7 @@ def step_for_field(path: str) -> StepId:
     """Return the step that edits the field at ``path``, or the first step if none does."""
     if path in (SITE_LOSS_PATH, *SITE_TARGET_PATHS):
         return StepId.SITES
-    if path in ("preferences.rebuild_hours", "preferences.ups", "existing.ups"):
+    if path in ("preferences.rebuild_hours", "preferences.ups", "preferences.ups_model", "existing.ups"):
         return StepId.AVAILABILITY
     if path in _DESIGN_PATHS:
         return StepId.DESIGN

@@ -220,7 +220,7 @@ def ups_source(project: Project) -> str | None:
 
 def with_ups_source(project: Project, source: str | None) -> Project:
     """Return the project with a value of :func:`ups_source`."""
-    cleared = with_answers(project, {"preferences.ups": None, "existing.ups": None})
+    cleared = with_answers(project, {"preferences.ups": None, "preferences.ups_model": None, "existing.ups": None})
     if source is None:
         return cleared
     return with_answer(cleared, "preferences.ups" if source == "new" else "existing.ups", True)

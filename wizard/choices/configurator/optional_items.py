@@ -29,7 +29,7 @@ _WITHDRAWN: dict[str, AnswerChanges] = {
     "hosted": {"backup.offsite": "none"},
     "tape": {"backup.tape": None},
     "removable": {"backup.removable": None},
-    "ups": {"preferences.ups": None},
+    "ups": {"preferences.ups": None, "preferences.ups_model": None},
 }
 
 

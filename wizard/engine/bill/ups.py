@@ -128,7 +128,10 @@ def is_sufficient(units: UpsUnits, need: UpsNeed, context: Context) -> bool:
 
 
 def cheapest_ups(need: UpsNeed, context: Context) -> UpsUnits | None:
-    """Return the sufficient set with the fewest units; among those, the vendor's own, and then the cheapest."""
+    """Return a sufficient set of the chosen model, or else the one with the fewest units.
+
+    Among those, the vendor's own comes first, and then the cheapest.
+    """
 
     def rank(units: UpsUnits) -> tuple[int, bool, bool, int, str]:
         is_own = units.part.price.is_in_range
@@ -142,7 +145,8 @@ def cheapest_ups(need: UpsNeed, context: Context) -> UpsUnits | None:
     for model in context.catalogue.ups:
         if model.available:
             candidates += _smallest_sets(model, need, context)
-    return min(candidates, key=rank, default=None)
+    chosen = [units for units in candidates if units.part.id == context.answers.ups_model]
+    return min(chosen or candidates, key=rank, default=None)
 
 
 def _smallest_sets(model: Ups, need: UpsNeed, context: Context) -> Iterator[UpsUnits]:

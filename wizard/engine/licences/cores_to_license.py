@@ -70,7 +70,10 @@ SQL_ENTERPRISE = Edition(
 EDITIONS = (WINDOWS_STANDARD, WINDOWS_DATACENTER, SQL_STANDARD, SQL_ENTERPRISE)
 WINDOWS_PER_VM = WINDOWS_STANDARD._replace(key="windows_per_vm")
 """The same product as Standard per host, but counted by vCPU and with Software Assurance."""
+CHOSEN_EDITIONS: Mapping[str, Edition] = {"datacenter": WINDOWS_DATACENTER, "standard": WINDOWS_STANDARD}
+"""The methods that license per host with one edition, whatever the other costs."""
 WINDOWS_METHODS: Mapping[str, tuple[Edition, ...]] = {
+    **{method: (edition,) for method, edition in CHOSEN_EDITIONS.items()},
     "per-host": (WINDOWS_DATACENTER, WINDOWS_STANDARD),
     "per-vm": (WINDOWS_PER_VM,),
     "cheapest": (WINDOWS_DATACENTER, WINDOWS_STANDARD, WINDOWS_PER_VM),

@@ -103,7 +103,9 @@ def with_sent_hardware(
         if (licensed := with_sent_licensing(with_packs, project, is_unchanged=is_unchanged)) is not context:
             context = licensed
             proposals = []
-        if revision.ups:
+        chosen_ups = project.preferences.ups_model
+        has_other_ups = chosen_ups is not None and all(units.part.id != chosen_ups for units in revision.ups)
+        if revision.ups and (is_unchanged or not has_other_ups):
             context = replace(context, sold_ups=revision.ups)
             proposals = []
         unedited = revision.unedited_configuration or configuration

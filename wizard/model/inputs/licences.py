@@ -40,9 +40,9 @@ class OwnedLicences(InputModel):
 class Licences(InputModel):
     """The licensing of the VMs' ``software``. Its cost counts in the choice of hardware."""
 
-    windows: Literal["cheapest", "per-host", "per-vm"] = "cheapest"
-    """``per-host`` uses the cheaper of Standard and Datacenter, ``per-vm`` uses Standard with Software Assurance, and
-    ``cheapest`` gives each cluster the method that costs less."""
+    windows: Literal["cheapest", "per-host", "datacenter", "standard", "per-vm"] = "cheapest"
+    """``datacenter`` and ``standard`` license per host with that edition, and ``per-host`` with the cheaper of the two.
+    ``per-vm`` uses Standard with Software Assurance, and ``cheapest`` gives each cluster the method that costs less."""
     sql_enterprise: Literal["per-host", "per-vm"] = "per-vm"
     """How SQL Server Enterprise is licensed, always with Software Assurance. The Standard edition is per VM."""
     owned: OwnedLicences = OwnedLicences()

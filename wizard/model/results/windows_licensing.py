@@ -26,15 +26,23 @@ class WindowsLicensing:
     """Includes Software Assurance for the servers, but not for the client access licences."""
     per_host_lines: Annotated[tuple[BillLine, ...], Field(exclude=True)] = field(default=(), repr=False)
     per_vm_lines: Annotated[tuple[BillLine, ...], Field(exclude=True)] = field(default=(), repr=False)
+    has_chosen_edition: Annotated[bool, Field(exclude=True)] = False
+    """Whether the project names the edition, so that the customer is not shown the other method."""
 
     @classmethod
     def of(
-        cls, method: WindowsMethod, per_host: Iterable[BillLine], per_vm: Iterable[BillLine], years: int
+        cls,
+        method: WindowsMethod,
+        per_host: Iterable[BillLine],
+        per_vm: Iterable[BillLine],
+        years: int,
+        *,
+        has_chosen_edition: bool,
     ) -> WindowsLicensing:
         """Return the record for the items that each method needs."""
         per_host = tuple(per_host)
         per_vm = tuple(per_vm)
-        return cls(method, _total_net(per_host, years), _total_net(per_vm, years), per_host, per_vm)
+        return cls(method, _total_net(per_host, years), _total_net(per_vm, years), per_host, per_vm, has_chosen_edition)
 
 
 @dataclass(frozen=True, slots=True)

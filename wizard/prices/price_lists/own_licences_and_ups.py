@@ -6,7 +6,7 @@ from dataclasses import replace
 from datetime import date
 from typing import NamedTuple
 
-from wizard.engine.licences.cores_to_license import EDITIONS
+from wizard.engine.licences.cores_to_license import CHOSEN_EDITIONS, EDITIONS
 from wizard.model.imported.price_list import PriceList, PriceRow
 from wizard.model.inputs.answers import with_answers
 from wizard.model.inputs.project import Project
@@ -44,8 +44,9 @@ def with_licence_or_ups(
             return None
         class_id = NEW_PART
         answers = {"licences.in_offer": True}
-        if software == "windows-server":
-            answers["licences.windows"] = "per-host"
+        for method, edition in CHOSEN_EDITIONS.items():
+            if edition.key == licence.edition:
+                answers["licences.windows"] = method
     elif (ups := nearest_ups(row.text, product_classes(catalogue))) is not None:
         class_id = ups.id
         answers = {"preferences.ups": True}
@@ -57,6 +58,8 @@ def with_licence_or_ups(
     part = updated.parts[report.prices[0].id]
     if not isinstance(part, Licence | Ups):
         return None
+    if isinstance(part, Ups):
+        answers["preferences.ups_model"] = part.id
     if not catalogue.indicative:
         updated = updated.model_copy(update={"label": catalogue.label})  # It names the last whole list.
     return PickedPart(_with_part_on_sale(updated, part), with_answers(project, answers), part.id)

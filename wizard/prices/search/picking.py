@@ -7,7 +7,7 @@ from datetime import date
 
 from wizard.flow.sizing import Sizer
 from wizard.model.inputs.project import Project
-from wizard.model.parts.catalogue import Catalogue
+from wizard.model.parts.catalogue import Catalogue, Ups
 from wizard.model.values.exchange import MissingRate, MissingRateFault
 from wizard.model.values.faults import InputFault
 from wizard.model.values.text import Text
@@ -39,16 +39,24 @@ def pick_hit(project: Project, catalogue: Catalogue, hit: Hit) -> Project:
 def project_with_hit_as_part(project: Project, sizer: Sizer, hit: Hit, on: date) -> Project | None:
     """Return the project that offers a hit as its Microsoft licence or UPS; it needs :func:`with_hit_as_part`.
 
-    The result is None if the design would not use that part, such as a UPS that is too small. The hit is then an
-    ordinary article, so that the seller always finds it in the offer.
+    The result is None for an ordinary article.
+
+    Raises
+    ------
+    InputFault
+        If the design would not use that part. As a custom item, it would be charged beside the design's own.
     """
     picked = _as_part(sizer.catalogue, project, hit)
     if picked is None:
         return None
     design = replace(sizer, catalogue=picked.catalogue.on_sale).size(picked.project, on, depth="design").chosen
-    if design is None or all(line.part != picked.part_id for line in design.bill):
-        return None
-    return picked.project
+    if design is not None and any(line.part == picked.part_id for line in design.bill):
+        return picked.project
+    if isinstance(picked.catalogue.parts[picked.part_id], Ups):
+        raise InputFault(Text("This UPS is too small for the design. Choose a larger one."))
+    raise InputFault(
+        Text("The design does not buy this licence. The customer has enough, or a binding offer has another one.")
+    )
 
 
 def with_hit_as_part(catalogue: Catalogue, project: Project, hit: Hit) -> Catalogue:

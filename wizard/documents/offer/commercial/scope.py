@@ -176,7 +176,7 @@ def excluded_items(source: DocumentSource) -> Iterator[Text]:
     """Yield what the price does not include."""
     backup = source.facts.backup
     lines = [line for line in source.offer.lines if line.priced]
-    yield _describe_excluded_licences(source, lines)
+    yield _excluded_goods(source, _describe_excluded_licences(source, lines))
     if source.facts.has_several_locations:
         yield _excluded_work(source, Text("Changes to your network, and links between locations"))
     else:
@@ -264,6 +264,13 @@ def _excluded_rack(source: DocumentSource, sold: list[OfferLine]) -> Iterator[Te
         rack = Text("Server cabinet and emergency power")
     else:
         rack = Text("The rack, power distribution and a UPS")
-    # A custom item among the other goods may be a rack or a power strip. Its name does not decide that.
-    may_sell_rack = any(line.own and line.group == "other" and line.services is None for line in sold)
-    yield except_listed_items(rack) if may_sell_rack and not source.offer.is_sent_without_marks else rack
+    yield _excluded_goods(source, rack)
+
+
+def _excluded_goods(source: DocumentSource, goods: Text) -> Text:
+    """Return an exclusion of goods. A custom item may be a rack or a licence, and its name does not decide that."""
+    offer = source.offer
+    has_other_goods = any(
+        line.counted and line.own and line.group == "other" and not line.services for line in offer.lines
+    )
+    return except_listed_items(goods) if has_other_goods and not offer.is_sent_without_marks else goods
