@@ -22,6 +22,7 @@ from wizard.engine.search.layout import Layout
 from wizard.engine.search.project_search import ProjectSearch
 from wizard.engine.search.topologies import fleet_exclusion_reason, fleet_layouts
 from wizard.engine.topologies import TOPOLOGY_SPECS
+from wizard.engine.upgrade_search.datastores import datastore_bytes
 from wizard.model.inputs.known_hardware import Hardware
 from wizard.model.inputs.project import Existing, ExternalStorage
 from wizard.model.parts.catalogue import Catalogue
@@ -49,6 +50,8 @@ class ExistingInputs:
     """Whether servers that cannot run any VM stay in their cluster."""
     replaced_arrays: tuple[ExternalStorage, ...] = ()
     """The imported arrays that are not kept, so that their datastores do not count either."""
+    new_hardware: Configuration = NO_HARDWARE
+    """What would be offered without any of the servers."""
 
     @cached_property
     def existing(self) -> Existing:
@@ -158,9 +161,25 @@ def with_owned_servers(
         stated = described.model_copy(update={"servers": tuple(servers)})
         owned = _without_unfit(stated, request, inputs, context)
         replaces_array = any(_equipment_of(request, inputs.replaced_arrays, context))
-        return replace(request, owned=replace(owned, replaces_array=replaces_array))
+        owned = replace(owned, replaces_array=replaces_array)
+        if _loses_storage(request, stated, inputs, context):
+            owned = replace(owned, loses_storage=True, storage_of_new=_storage_of_new(request, inputs.new_hardware))
+        return replace(request, owned=owned)
 
     return tuple(map(with_servers, requests, servers_by_request, strict=True))
+
+
+def _loses_storage(request: ClusterRequest, kept: Existing, inputs: ExistingInputs, context: Context) -> bool:
+    """Return whether retired servers may take a share of a cluster's storage with them."""
+    if not kept.needs_reinstallation or request.answers.storage or datastore_bytes(kept, "shared"):
+        return False
+    before = (server for server in _equipment_of(request, inputs.stated.servers, context) if server.reusable)
+    return sum(server.count for server in kept.servers) < sum(server.count for server in before)
+
+
+def _storage_of_new(request: ClusterRequest, new_hardware: Configuration) -> str | None:
+    topologies = (cluster.topology for cluster in new_hardware.clusters if cluster.key == request.key)
+    return next(map(storage_family, topologies), None)
 
 
 def _mounts(datastores: Sequence[Datastore]) -> list[Datastore]:
