@@ -11,9 +11,9 @@ BASELINE_COMMIT = "ca9aae99"
 
 
 def start_script(checkout, settings_folder, name, *arguments):
-    """Start a script of this folder that imports ``wizard`` and ``tests`` from a checkout."""
+    """Start a checkout's own copy of a script of this folder, which knows where that checkout has its modules."""
     environment = os.environ | {"PYTHONPATH": str(checkout), "RACKWRIGHT_CONFIG": str(settings_folder)}
-    command = [sys.executable, Path(__file__).with_name(name), *arguments]
+    command = [sys.executable, checkout / "tests" / "benchmarks" / name, *arguments]
     return subprocess.Popen(
         command, cwd=checkout, env=environment, stdin=subprocess.PIPE, stdout=subprocess.PIPE, encoding="utf-8"
     )
