@@ -7,7 +7,7 @@
     python3 installer/build.py check      all of them, tried under Wine and in a fresh Debian 12 and 13
 
 The output goes to ``dist``. Builds are reproducible: every input is pinned by hash in ``requirements-packages.lock`` or
-``installer/packages/windows-runtime.lock``, and every file has the commit's timestamp.
+``installer/packages/*-runtime.lock``, and every file has the commit's timestamp.
 """
 
 from __future__ import annotations
@@ -26,11 +26,12 @@ from installer import bootstrap  # noqa: E402
 
 # System commands that each target needs, each with its Debian package.
 WINDOWS_TOOLS = {"makensis": "nsis", "x86_64-w64-mingw32-gcc": "gcc-mingw-w64-x86-64-win32"}
+DEB_TOOLS = {"dpkg-deb": "dpkg", "strip": "binutils"}
 TOOLS_BY_TARGET = {
     "windows": WINDOWS_TOOLS,
-    "deb": {"dpkg-deb": "dpkg"},
+    "deb": DEB_TOOLS,
     "wheel": {},
-    "check": {**WINDOWS_TOOLS, "wine": "wine", "debootstrap": "debootstrap", "Xvfb": "xvfb"},
+    "check": {**WINDOWS_TOOLS, **DEB_TOOLS, "wine": "wine", "debootstrap": "debootstrap", "Xvfb": "xvfb"},
 }
 
 

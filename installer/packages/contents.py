@@ -19,8 +19,9 @@ LOCK: Final = ROOT / "requirements-packages.lock"
 WORK_DIR: Final = ROOT / "build" / "packages"
 DIST_DIR: Final = ROOT / "dist"
 
-LINUX_PLATFORMS: Final = tuple(f"manylinux_2_{minor}_x86_64" for minor in range(36, 4, -1))
-"""Platform tags, descending from the glibc version of the oldest supported Debian."""
+OLDEST_GLIBC_MINOR: Final = 36
+"""Debian 12, the oldest supported release, has glibc 2.36."""
+LINUX_PLATFORMS: Final = tuple(f"manylinux_2_{minor}_x86_64" for minor in range(OLDEST_GLIBC_MINOR, 4, -1))
 WINDOWS_PLATFORMS: Final = ("win_amd64",)
 
 # A line such as "pydantic==2.9.2 \", with the indented hashes below it.
@@ -56,7 +57,7 @@ def runtime_package_names() -> list[str]:
 
 
 def fetch_wheels(names: Iterable[str], platforms: Sequence[str], python: str) -> list[Path]:
-    """Download the wheels for a platform and a Python version such as 3.13; pip verifies their hashes."""
+    """Download the wheels for a platform and a Python version such as 3.15; pip verifies their hashes."""
     options = ["--only-binary=:all:", "--python-version", python, *(f"--platform={platform}" for platform in platforms)]
     folder = WORK_DIR / "files" / f"{platforms[0]}-{python}"
     entries = [read_lock_entries()[name] for name in names]
@@ -78,16 +79,7 @@ def _cached_wheels(folder: Path, entries: Sequence[str]) -> list[Path]:
 
 
 def unpack_wheels(wheels: Iterable[Path], destination: Path) -> None:
-    """Extract wheels into one folder, skipping files that the program never uses.
-
-    Wheels of one package for several Pythons can be overlaid: only their native modules differ, and those have distinct
-    names.
-
-    Raises
-    ------
-    ValueError
-        If two wheels have different content for the same file.
-    """
+    """Extract wheels into one folder, skipping files that the program never uses."""
     for wheel in wheels:
         with zipfile.ZipFile(wheel) as archive:
             for member in archive.infolist():
@@ -95,11 +87,8 @@ def unpack_wheels(wheels: Iterable[Path], destination: Path) -> None:
                 if member.is_dir() or ".data/" in name or _UNUSED_FILES.search(name):
                     continue
                 target = destination / PurePosixPath(name)
-                content = archive.read(member)
-                if target.exists() and target.read_bytes() != content:
-                    raise ValueError(f"{name} of {wheel.name} differs from what another package has there")
                 target.parent.mkdir(parents=True, exist_ok=True)
-                target.write_bytes(content)
+                target.write_bytes(archive.read(member))
 
 
 def build_wheel() -> Path:

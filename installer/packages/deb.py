@@ -1,8 +1,4 @@
-"""Build the Debian package: the program and its libraries, run by the system Python.
-
-That Python gets its security fixes from Debian. Native modules are included for every supported Python version, so one
-package fits Debian 12 and 13.
-"""
+"""Build the Debian package: the program, its libraries and a Python, because Debian 12 and 13 have an older one."""
 
 from __future__ import annotations
 
@@ -11,12 +7,19 @@ import tomllib
 from pathlib import Path
 from typing import Final
 
-from installer.bootstrap import PYTHON, QT_LIBRARIES, run_logged
+from installer.bootstrap import QT_LIBRARIES, run_logged
 from installer.packages import contents
+from installer.packages.runtime import LINUX, unpack_runtime
 
 _FILES: Final = Path(__file__).parent / "files"
-_INSTALL_DIR: Final = "usr/lib/rackwright"
-_LAUNCHER_SCRIPT: Final = f"""#!/{_INSTALL_DIR}/bin/python3 -I
+PYTHON_VERSION: Final = LINUX.python_version()
+# Up to version 0.12, rackwright/lib/python3.15 was a link, which dpkg would not replace with a folder in an upgrade.
+INSTALL_DIR: Final = "usr/lib/rackwright/program"
+INTERPRETER: Final = f"{INSTALL_DIR}/bin/python{PYTHON_VERSION}"
+STANDARD_LIBRARY: Final = f"{INSTALL_DIR}/lib/python{PYTHON_VERSION}"
+SITE_PACKAGES: Final = f"{STANDARD_LIBRARY}/site-packages"
+_MODULE_FOLDERS: Final = (STANDARD_LIBRARY, f"{STANDARD_LIBRARY}/lib-dynload", SITE_PACKAGES)
+_LAUNCHER_SCRIPT: Final = f"""#!/{INTERPRETER}
 import sys
 
 from wizard.cli import main
@@ -24,8 +27,8 @@ from wizard.cli import main
 if __name__ == "__main__":
     sys.exit(main())
 """
-_POSTINST_SCRIPT: Final = '#!/bin/sh\nset -e\n[ "$1" != configure ] || py3compile -p rackwright /usr/lib/rackwright\n'
-_PRERM_SCRIPT: Final = "#!/bin/sh\nset -e\npy3clean -p rackwright\n"
+# The C and C++ runtimes stay Debian's, because the graphics drivers that Qt loads are built against them.
+_SYSTEM_RUNTIMES: Final = (f"libc6 (>= 2.{contents.OLDEST_GLIBC_MINOR})", "libgcc-s1", "libstdc++6")
 
 
 def build_package() -> Path:
@@ -42,20 +45,12 @@ def stage_files() -> Path:
     """Create and return a folder with all files as they will be installed."""
     root = contents.WORK_DIR / "deb"
     shutil.rmtree(root, ignore_errors=True)
-    home = root / _INSTALL_DIR
-    library = root / _INSTALL_DIR / "lib" / "python3" / "site-packages"
-    library.mkdir(parents=True)
-    pythons = [f"{PYTHON[0]}.{minor}" for minor in range(PYTHON[1], PYTHON[1] + 1)]
-    for python in pythons:
-        contents.unpack_wheels(
-            contents.fetch_wheels(contents.runtime_package_names(), contents.LINUX_PLATFORMS, python), library
-        )
-        # Make the environment work with any supported version of the system Python.
-        (home / "lib" / f"python{python}").symlink_to("python3")
-    contents.unpack_wheels([contents.build_wheel()], library)
-    (home / "bin").mkdir()
-    (home / "bin" / "python3").symlink_to("/usr/bin/python3")
-    (home / "pyvenv.cfg").write_text("home = /usr/bin\ninclude-system-site-packages = false\n", encoding="utf-8")
+    unpack_runtime(LINUX, root / INSTALL_DIR, installed_at=f"/{INSTALL_DIR}")
+    _strip_debug_symbols(root)
+    wheels = contents.fetch_wheels(contents.runtime_package_names(), contents.LINUX_PLATFORMS, PYTHON_VERSION)
+    contents.unpack_wheels([*wheels, contents.build_wheel()], root / SITE_PACKAGES)
+    _isolate_interpreter(root)
+    _compile_modules(root)
     _write_file(root / "usr/bin/rackwright", _LAUNCHER_SCRIPT, executable=True)
     share = root / "usr/share"
     for entry in _FILES.glob("*.desktop"):
@@ -65,16 +60,33 @@ def stage_files() -> Path:
     _copy_into(contents.ROOT / "LICENSE", share / "doc/rackwright").rename(share / "doc/rackwright/copyright")
     size = sum(path.lstat().st_size for path in root.rglob("*")) // 1024
     _write_file(root / "DEBIAN/control", _control_file_text(size))
-    _write_file(root / "DEBIAN/postinst", _POSTINST_SCRIPT, executable=True)
-    _write_file(root / "DEBIAN/prerm", _PRERM_SCRIPT, executable=True)
     contents.normalise_metadata(root)
     return root
 
 
+def _strip_debug_symbols(root: Path) -> None:
+    """Remove the debug symbols, which are four fifths of Python's binaries."""
+    binaries = [root / INTERPRETER, *(root / STANDARD_LIBRARY).glob("lib-dynload/*.so")]
+    run_logged("Removing debug symbols", ["strip", "--strip-debug", *map(str, binaries)])
+
+
+def _isolate_interpreter(root: Path) -> None:
+    """Fix the module path, so that the program and its child processes ignore the user's own Python settings."""
+    interpreter = root / INTERPRETER
+    folders = [(root / folder).relative_to(interpreter.parent, walk_up=True) for folder in _MODULE_FOLDERS]
+    _write_file(root / f"{INTERPRETER}._pth", "".join(f"{folder}\n" for folder in folders))
+
+
+def _compile_modules(root: Path) -> None:
+    """Compile every module into the package: a user cannot write to its folder, and dpkg removes only its own files."""
+    # With hashes instead of times, and with the installed paths, each build gives the same bytes.
+    options = ["-q", "--invalidation-mode=checked-hash", "-s", str(root), "-p", "/"]
+    compiler = [str(root / INTERPRETER), "-B", "-m", "compileall"]
+    run_logged("Compiling the modules", [*compiler, *options, str(root / STANDARD_LIBRARY)])
+
+
 def _control_file_text(size_kib: int) -> str:
-    first_unsupported = f"{PYTHON[0]}.{PYTHON[1] + 1}"
     libraries = [f"{name}t64 | {name}" if name == "libglib2.0-0" else name for name in QT_LIBRARIES.values()]
-    depends = ["python3 (>= {}.{})".format(*PYTHON), f"python3 (<< {first_unsupported})", *libraries]
     fields = {
         "Package": "rackwright",
         "Version": contents.program_version(),
@@ -83,7 +95,7 @@ def _control_file_text(size_kib: int) -> str:
         "Architecture": "amd64",
         "Installed-Size": str(size_kib),
         "Maintainer": _maintainer(),
-        "Depends": ", ".join(depends),
+        "Depends": ", ".join([*_SYSTEM_RUNTIMES, *libraries]),
         "Description": "sizes, explains and prices Proxmox infrastructure\n"
         " Turns a list of virtual machines into an offer as a PDF and a workbook, without a network.",
     }

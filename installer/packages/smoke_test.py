@@ -16,7 +16,7 @@ from subprocess import DEVNULL, PIPE
 from typing import Final
 
 from installer.bootstrap import SetupError, print_status, run_logged
-from installer.packages import contents
+from installer.packages import contents, deb
 
 _FILES: Final = Path(__file__).parent / "files"
 _EXAMPLE: Final = contents.ROOT / "templates" / "examples" / "small-company-ha.json"
@@ -28,6 +28,12 @@ _DESKTOP_PACKAGES: Final = ("desktop-file-utils", "shared-mime-info", "libglib2.
 _VIEWER_DESKTOP_ENTRY: Final = (
     "[Desktop Entry]\nType=Application\nName=Viewer\nExec=true %f\nMimeType=application/pdf;\n"
 )
+_RUNTIME_PROBE: Final = (
+    "import PySide6.QtWidgets, _decimal, _hashlib, bz2, compression.zstd, ctypes, lzma, pyexpat, ssl, zlib, zoneinfo;"
+    "import pyhanko.sign.signers;"
+    "zoneinfo.ZoneInfo('Europe/Berlin')"
+)
+"""Loads what an ordinary offer does not. Qt comes first, because it may load the system's copy of a bundled library."""
 _TIMEOUT_SECONDS: Final = 120
 """Timeout for opening a project, and for the Windows uninstaller, which runs on after it returns."""
 
@@ -225,6 +231,14 @@ def _write_inventory(path: Path) -> None:
     book.save(path)
 
 
+def verify_runtime(python: Sequence[str], library: Path, environment: dict[str, str]) -> None:
+    """Check that a newly installed program is compiled, and that its Python finds its libraries and time zones."""
+    require(list(library.glob("wizard/__pycache__/app.*.pyc")), "nothing was compiled, so starting is slow")
+    command = [*python, "-c", _RUNTIME_PROBE]
+    result = subprocess.run(command, env=environment, input=b"", capture_output=True, check=False)
+    require(result.returncode == 0, f"its Python is incomplete: {result.stderr.decode(errors='replace')[-500:]}")
+
+
 def verify_slides(
     command: Sequence[str], project: str, folder: Path, seen_as: str, environment: dict[str, str]
 ) -> None:
@@ -265,8 +279,8 @@ def verify_debian_package(package: Path, suite: str, display: str) -> None:
     environment = {"PATH": os.environ["PATH"], "LC_ALL": "C.UTF-8", "DEBIAN_FRONTEND": "noninteractive"}
     apt = ["env", "DEBIAN_FRONTEND=noninteractive", "apt-get", "install", "--yes", "--no-install-recommends"]
     run_logged(f"Installing in Debian {suite}", [*chroot, *apt, f"/srv/{package.name}", *_DESKTOP_PACKAGES])
-    compiled = (root / "usr/lib/rackwright/lib/python3/site-packages/wizard/__pycache__").glob("app.*.pyc")
-    require(list(compiled), "nothing was compiled, so each start is slow")
+    require(not (root / "usr/bin/python3").exists(), "installing it brought Debian's Python")
+    verify_runtime([*chroot, f"/{deb.INTERPRETER}"], root / deb.SITE_PACKAGES, environment)
     fingerprint = sizing_fingerprint([*chroot, "rackwright"], f"/srv/{_EXAMPLE.name}", environment)
     require(fingerprint == expected_fingerprint(), f"Debian {suite} sizes another way than this checkout")
     quote = [*chroot, "rackwright", "quote", f"/srv/{_EXAMPLE.name}", "--out", "/srv/offer", *_DATE_OPTION]

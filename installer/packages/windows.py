@@ -11,10 +11,10 @@ from typing import Final
 
 from installer.bootstrap import run_logged
 from installer.packages import contents
-from installer.packages.windows_runtime import STANDARD_LIBRARY, runtime_files
+from installer.packages.runtime import WINDOWS, WINDOWS_STANDARD_LIBRARY, unpack_runtime
 
-PYTHON_VERSION: Final = "3.13"
-_PYTHON_DLL: Final = "python313.dll"
+PYTHON_VERSION: Final = WINDOWS.python_version()
+_PYTHON_DLL: Final = f"python{PYTHON_VERSION.replace('.', '')}.dll"
 _FILES: Final = Path(__file__).parent / "files"
 _TOOLCHAIN_PREFIX: Final = "x86_64-w64-mingw32-"
 _ICON_SIZES: Final = (16, 24, 32, 48, 64, 256)
@@ -40,15 +40,13 @@ def stage_files() -> Path:
     program = contents.WORK_DIR / "windows"
     shutil.rmtree(program, ignore_errors=True)
     program.mkdir(parents=True)
-    for name, content in runtime_files():
-        (program / name).parent.mkdir(parents=True, exist_ok=True)
-        (program / name).write_bytes(content)
+    unpack_runtime(WINDOWS, program)
     library = program / "lib"
     contents.unpack_wheels(
         contents.fetch_wheels(contents.runtime_package_names(), contents.WINDOWS_PLATFORMS, PYTHON_VERSION), library
     )
     contents.unpack_wheels([contents.build_wheel()], library)
-    (program / _PYTHON_DLL).with_suffix("._pth").write_text(f"{STANDARD_LIBRARY}\n.\nlib\n", encoding="utf-8")
+    (program / _PYTHON_DLL).with_suffix("._pth").write_text(f"{WINDOWS_STANDARD_LIBRARY}\n.\nlib\n", encoding="utf-8")
     shutil.copyfile(_FILES / "start.py", program / "start.py")
     (program / "rackwright.ico").write_bytes(_render_icon())
     _compile_launchers(program)
