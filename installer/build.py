@@ -54,6 +54,9 @@ def main(arguments: list[str] | None = None) -> int:
     parser.add_argument("target", choices=tuple(TOOLS_BY_TARGET))
     target = parser.parse_args(arguments).target
     try:
+        version_error = bootstrap.python_version_error((sys.version_info[0], sys.version_info[1]))
+        if version_error is not None:
+            raise bootstrap.SetupError(version_error)
         bootstrap.ensure_system_dependencies(testing=False)
         ensure_build_tools(target)
         bootstrap.sync_venv(bootstrap.RUNTIME_LOCK)

@@ -16,6 +16,7 @@ from xml.etree import ElementTree
 
 import pytest
 
+from installer import bootstrap, build
 from installer.bootstrap import PYTHON, SetupError
 from installer.packages import contents, deb, runtime, windows
 from tests.support.heavy_tools import need_tool
@@ -135,6 +136,13 @@ def test_the_setup_is_packed_without_a_warning_and_the_same_each_time() -> None:
     first = [sha256(path.read_bytes()).hexdigest() for path in windows.build_packages()]
     shutil.rmtree(contents.WORK_DIR)
     assert [sha256(path.read_bytes()).hexdigest() for path in windows.build_packages()] == first
+
+
+def test_the_build_refuses_another_python_before_it_installs_anything(monkeypatch, capsys):
+    monkeypatch.setattr(bootstrap, "PYTHON", (3, 99))
+    monkeypatch.setattr(bootstrap, "ensure_system_dependencies", lambda **_: pytest.fail("the build has started"))
+    assert build.main(["wheel"]) == 1
+    assert capsys.readouterr().err == f"build: {bootstrap.python_version_error(sys.version_info[:2])}\n"
 
 
 def test_only_the_modules_of_a_wheel_are_unpacked(tmp_path: Path) -> None:
