@@ -65,6 +65,8 @@ class Runtime:
 def _windows_layout(path: PurePosixPath) -> str | None:
     if path.parts[0] == "Lib":
         return str(WINDOWS_STANDARD_LIBRARY / path.relative_to("Lib")) if path.suffix == ".py" else None
+    if str(path) == "python.exe":  # the setup compiles the modules with it
+        return path.name
     is_binary = path.suffix in (".dll", ".pyd") and str(path.parent) in (".", "DLLs", "Library/bin")
     return path.name if is_binary else None
 

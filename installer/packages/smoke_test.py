@@ -175,6 +175,7 @@ def _verify_setup(wine: Wine, setup: Path) -> None:
     (folder,) = (wine.home / "drive_c/users").glob("*/AppData/Local/Programs/Rackwright")
     program = str(folder / "program" / "rackwright.com")
     require(any(name.endswith("Programs/Rackwright.lnk") for name in wine.user_files()), "it is not in the start menu")
+    verify_runtime(["wine", str(folder / "program" / "python.exe")], folder / "program" / "lib", wine.environment)
     print_status("installed under Wine")
     fingerprint = sizing_fingerprint(["wine", program], f"Z:{_EXAMPLE}", wine.environment)
     require(fingerprint == expected_fingerprint(), "Windows sizes another way than Linux")

@@ -165,7 +165,8 @@ def test_only_the_modules_of_a_wheel_are_unpacked(tmp_path: Path) -> None:
         ("Lib/html/parser.py", "stdlib/html/parser.py"),
         ("info/licenses/LICENSE", "licenses/python/LICENSE"),
         ("Lib/test/test_os.py", None),
-        ("python.exe", None),
+        ("python.exe", "python.exe"),
+        ("pythonw.exe", None),
     ],
 )
 def test_the_windows_runtime_is_laid_out_beside_the_program(member, target):

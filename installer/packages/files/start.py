@@ -2,7 +2,7 @@
 
 import sys
 
-# Set before any import: a child process must be this program again, as there is no Python executable to start.
+# Set before any import: a child process must be this program again, because sys.executable is the starter.
 sys.frozen = True  # type: ignore[attr-defined]
 
 from wizard.cli import main  # noqa: E402
