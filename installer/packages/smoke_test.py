@@ -278,6 +278,8 @@ def verify_debian_package(package: Path, suite: str, display: str) -> None:
         shutil.copy(path, root / "srv")
     chroot = ["chroot", str(root)]
     environment = {"PATH": os.environ["PATH"], "LC_ALL": "C.UTF-8", "DEBIAN_FRONTEND": "noninteractive"}
+    # The linker finds the bundled libraries from the interpreter's folder, which it reads in /proc. A chroot has none.
+    environment["LD_ORIGIN_PATH"] = str(Path("/", deb.INTERPRETER).parent)
     apt = ["env", "DEBIAN_FRONTEND=noninteractive", "apt-get", "install", "--yes", "--no-install-recommends"]
     run_logged(f"Installing in Debian {suite}", [*chroot, *apt, f"/srv/{package.name}", *_DESKTOP_PACKAGES])
     require(not (root / "usr/bin/python3").exists(), "installing it brought Debian's Python")
