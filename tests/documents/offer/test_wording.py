@@ -315,5 +315,6 @@ def test_single_node_figures_do_not_mention_a_planned_failure() -> None:
         assert any("after the planned failure" in title for title in titles) == planned
         assert any("no failover reserve" in title for title in titles) != planned
         offer = make_offer(*assess_example(PATHS[name]), on=DAY)
-        values = [str(value) for sheet in workbook_cells(workbook(offer, ENGLISH)).values() for value in sheet.values()]
+        sheets = workbook_cells(workbook(offer, ENGLISH, edition="complete")).values()
+        values = [str(value) for sheet in sheets for value in sheet.values()]
         assert any("after the planned failure" in value.lower() for value in values) == planned
