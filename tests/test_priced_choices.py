@@ -13,13 +13,14 @@ from tests.support.estates import example_estate, inventory_of
 from tests.support.inventory.imported_projects import draft_project
 from tests.support.paths import ROOT
 from wizard.choices.alternatives.topology_prices import topology_prices
-from wizard.choices.availability.failure_levels import describe_card, price_failure_levels
+from wizard.choices.availability.failure_levels import price_failure_levels
 from wizard.choices.configurator.tabs import design_tabs
 from wizard.engine.evaluation.backup_requests import items_in
 from wizard.flow.offers import make_offer
 from wizard.flow.outcome import main_site_design
 from wizard.model.inputs.project import Project
 from wizard.model.parts.catalogue import ConfiguredPlatform
+from wizard.model.results.hand_changes import name_changes, resting_changes
 from wizard.persistence.projects import project_text, read_project
 
 EXAMPLES = ROOT / "templates" / "examples"
@@ -47,6 +48,9 @@ DEALS = {
     "budget and typed price": lambda: with_budget(deal_of(30), 90).type_server_price(15_000),
     "budget and revision B": lambda: with_budget(deal_of(25), 90).send().answer({"workload.groups.0.count": 27}),
     "budget and fixed parts": lambda: deal_of(30, "off-site").plus("memory_per_node").answer({"budget.net": 80_000}),
+    "changes by hand and Dell": lambda: (
+        deal_of(30).plus("nodes_per_site").plus("memory_per_node").choose_manufacturer("Dell")
+    ),
     "sent revision": lambda: deal_of(25, offer__discount_percent=5).send(),
     "second revision": lambda: deal_of(25).send().answer({"workload.groups.0.count": 27}),
     "own backup machine": lambda: deal_of(5, backup__target="existing", availability__ha=False),
@@ -81,6 +85,13 @@ def check_side_changes(words, before, after):
     assert ("drops the quoted" in words) == bool(quoted - after.configuration.parts().keys())
 
 
+def check_hand_changes(deal, change, after):
+    """Each change by hand is in the new design, or the choice has named it."""
+    words = str(change.describe_side_changes())
+    for lacking in resting_changes(deal.project, after.configuration):
+        assert str(name_changes([lacking], deal.hardware.parts()) or "") in words, change.title
+
+
 @pytest.mark.slow
 @pytest.mark.parametrize("name", DEALS)
 def test_every_priced_choice_gives_its_total(name):
@@ -98,6 +109,7 @@ def test_every_priced_choice_gives_its_total(name):
             assert total_with_licences(after) - total_with_licences(deal.offer) == choice.with_licences, choice[:2]
         if choice.change is not None:
             check_side_changes(str(choice.change.describe_side_changes()), deal.design, after.sized)
+            check_hand_changes(deal, choice.change, after.sized)
         # An option to meet the budget also fits the design again, so it is another click than the answer alone.
         is_fitted_again = choice.project.budget.concessions != deal.project_to_edit.budget.concessions
         totals[choice.name, is_fitted_again].add(choice.total)
@@ -130,7 +142,9 @@ def test_the_claims_beside_the_prices_are_true(action):
     cards = price_failure_levels(deal.pricer).cards
     assert cards["basic"].total_net < cards["takeover"].total_net <= deal.total * Decimal("0.97")
     for level in ("basic", "takeover"):
-        assert ("resets" in str(describe_card(cards[level]))) == (action == "plus")
+        assert [change.subject for change in cards[level].project.hand_changes] == (
+            ["memory_per_node"] if action == "plus" else []
+        )
         assert not cards[level].project.fixed_parts
     redesign = deal.redesign()
     assert (redesign is not None) == (action == "typed price")

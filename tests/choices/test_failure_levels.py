@@ -34,13 +34,15 @@ def test_each_card_is_another_design_that_does_what_its_title_says(vms):
         )
 
 
-def test_after_a_change_by_hand_the_cheaper_cards_stay_and_reset_the_servers():
-    automatic = price_failure_levels(deal_of(10).pricer).cards
-    cards = price_failure_levels(deal_of(10).plus("memory_per_node").pricer).cards
-    for level in ("takeover", "basic"):
-        assert cards[level].total_net == automatic[level].total_net
-        assert str(describe_card(cards[level])).endswith("This resets your choice of servers.")
-        assert "resets" not in str(describe_card(automatic[level]))
+def test_the_cheaper_cards_keep_the_memory_that_was_added_by_hand_and_name_the_dropped_node():
+    deal = deal_of(10).plus("nodes_per_site").plus("memory_per_node")
+    memory = deal.hardware.clusters[0].groups[0].memory_bytes
+    cards = price_failure_levels(deal.pricer).cards
+    for level, nodes in (("takeover", 2), ("basic", 1)):
+        (servers,) = cards[level].design.configuration.clusters[0].groups
+        assert servers.count == nodes
+        assert servers.memory_bytes >= memory
+        assert str(describe_card(cards[level])).endswith("This discards your changes by hand: 4 nodes.")
 
 
 @pytest.mark.slow

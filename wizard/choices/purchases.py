@@ -7,7 +7,7 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from functools import partial
 
-from wizard.choices.configurator.keeping import changed_parts, with_hardware
+from wizard.choices.configurator.keeping import changed_parts, with_fix_recorded, with_hardware
 from wizard.choices.configurator.pin_scope import PinScope
 from wizard.engine.hardware_changes.additions import Addition
 from wizard.model.inputs.answers import AnswerChanges
@@ -80,6 +80,7 @@ class Purchase:
         fixed = []
         if not self.has_answer:
             fixed = [part for part in changed_parts(before, after) if part.kind == "servers"]
+            asked = with_fix_recorded(asked, before, after, {part.at(asked.main_cluster) for part in fixed})
         return with_hardware(asked, before, after, PinScope.of(bought), budget_trade_offs_of(design), fixed)
 
     def _may_follow(self, project: Project, design: Design, searched: Design) -> bool:

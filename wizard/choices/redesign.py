@@ -1,4 +1,4 @@
-"""Price what a new search would make of hardware that is kept or sent, or whose offer exceeds the budget."""
+"""Price a new search for hardware that is kept, sent or changed by hand, or whose offer exceeds the budget."""
 
 from __future__ import annotations
 
@@ -7,8 +7,9 @@ from dataclasses import replace
 from functools import partial
 from typing import Final
 
-from wizard.choices.configurator.keeping import searched_again
+from wizard.choices.configurator.keeping import SIZE_AGAIN, replaceable_servers, searched_again
 from wizard.choices.configurator.part_summary import describe_hardware_changes
+from wizard.engine.evaluation.manufacturer import OTHER_MANUFACTURER_KEY
 from wizard.flow.outcome import budget_shortfall, offered_trade_offs
 from wizard.model.inputs.revisions import is_unchanged_since_sent
 from wizard.model.labels.names import join_texts, join_with_and
@@ -20,6 +21,7 @@ from wizard.model.sales.lost_prices import describe_lost_prices
 from wizard.model.sales.server_price_changes import describe_unused_price
 from wizard.model.values.text import Text
 from wizard.project.planning_rules import project_rules
+from wizard.project.stored_hardware import offered_hardware, release_parts
 from wizard.project.trade_offs import holds_trade_offs
 
 FIT_TO_BUDGET: Final = Text("Fit to budget")
@@ -28,11 +30,36 @@ _MAX_NAMED_CHANGES: Final = 3
 
 def find_redesign(pricer: ChangePricer) -> PricedChange | None:
     """Return what a new search gives, if that fits the budget, meets a missed rule or costs clearly less."""
+    offered = pricer.assessment.chosen
+    if offered is None or not pricer.project.workload.groups:
+        return None
+    return _price_smaller_servers(pricer, offered) or _price_new_search(pricer, offered)
+
+
+def _price_smaller_servers(pricer: ChangePricer, offered: Design) -> PricedChange | None:
+    """Return the servers that a search with the changes by hand finds, if the fixed ones cost clearly more."""
+    project = pricer.project
+    servers = list(replaceable_servers(project, offered_hardware(offered)))
+    # The warning on servers of another manufacturer has this button already.
+    is_mixed = any(finding.key == OTHER_MANUFACTURER_KEY for finding in offered.findings)
+    if not servers or is_mixed or offered.blockers or is_unchanged_since_sent(project):
+        return None
+    released = release_parts(project, servers)
+    priced = pricer.price(Change.to(released, "size-again", SIZE_AGAIN))
+    if priced.design is None or not priced.saves(project_rules(project)("choice.suggestion_saving")):
+        return None
+    if not _missed_rules(priced.design) <= _missed_rules(offered):
+        return None
+    sentences = [Text("A new design with your changes by hand costs less."), summarise_changes(offered, priced.design)]
+    sentences += describe_lost_price(priced, offered)
+    sentences += filter(None, [priced.describe_side_changes(shows_topology=True)])
+    return replace(priced, details=join_texts(sentences, " "))
+
+
+def _price_new_search(pricer: ChangePricer, offered: Design) -> PricedChange | None:
+    """Return what a search gives for the parts that are not fixed."""
     project = pricer.project
     assessment = pricer.assessment
-    offered = assessment.chosen
-    if offered is None or not project.workload.groups:
-        return None
     if not needs_new_search(assessment) and not holds_trade_offs(project):
         return None  # The sizing has just run this search.
     is_over_budget = budget_shortfall(assessment) is not None
@@ -53,7 +80,7 @@ def find_redesign(pricer: ChangePricer) -> PricedChange | None:
     gain = _describe_gain(priced, offered)
     if gain is None:
         return None
-    return replace(priced, key="size-again", title=Text("Size again"), details=join_texts((gain, *sentences), " "))
+    return replace(priced, key="size-again", title=SIZE_AGAIN, details=join_texts((gain, *sentences), " "))
 
 
 def _compared_with_standard(change: PricedChange, pricer: ChangePricer) -> PricedChange:

@@ -322,6 +322,7 @@ WIZARD_STEPS: tuple[WizardStep, ...] = (
             "configuration",
             "automatic",
             "kept_for",
+            "hand_changes",
             "options",
             "unnamed_designs",
             "comparison",

@@ -8,6 +8,7 @@ from typing import Literal
 from wizard.model.inputs.project import Project
 from wizard.model.inputs.revisions import is_unchanged_since_sent
 from wizard.model.sales.offer import Offer
+from wizard.project.hand_changes import with_unrecorded_changes
 from wizard.project.stored_hardware import without_stored_hardware
 
 
@@ -45,9 +46,10 @@ def with_next_revision(project: Project, kind: Literal["same-hardware", "size-ag
 
 
 def release_hardware(project: Project) -> Project:
-    """Return the project in which every part is searched again."""
+    """Return the project in which every part is searched again. Servers keep their changes by hand."""
     if project.configuration is None:
         return project
+    project = with_unrecorded_changes(project, project.fixed_parts)
     if project.revisions:
         return with_next_revision(project, "size-again")
     return without_stored_hardware(project)

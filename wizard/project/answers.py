@@ -50,6 +50,7 @@ def remove_sites(project: Project, rows: set[int]) -> Project:
         main = project.main_site
         project = rename_stored_hardware(project, lambda kind, name: "" if (kind, name) == ("site", main) else name)
     project = _without_clusters_at(project, removed)
+    hand_changes = tuple(change for change in project.hand_changes if change.site not in removed)
     groups = tuple(
         validated_copy(group, site=None) if group.site in removed else group for group in project.workload.groups
     )
@@ -58,6 +59,7 @@ def remove_sites(project: Project, rows: set[int]) -> Project:
         sites=tuple(site for site in project.sites if site.name not in removed),
         site_links=tuple(link for link in project.site_links if not removed.intersection(link.between)),
         workload=validated_copy(project.workload, groups=groups),
+        hand_changes=hand_changes,
     )
 
 

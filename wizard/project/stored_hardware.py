@@ -11,6 +11,7 @@ from wizard.model.inputs.project import Project
 from wizard.model.inputs.standard import TradeOffs
 from wizard.model.parts.configuration import ClusterConfiguration, Configuration
 from wizard.model.results.design import Design
+from wizard.project.hand_changes import with_unrecorded_changes, without_hand_changes
 
 
 def without_stored_hardware(project: Project) -> Project:
@@ -26,12 +27,13 @@ def with_hardware_of(source: Project, project: Project) -> Project:
 
 
 def release_parts(project: Project, parts: Iterable[DesignPart]) -> Project:
-    """Return the project in which some parts are searched again, and follow the answers."""
+    """Return the project in which some parts are searched again. Servers keep their changes by hand."""
     main = project.main_cluster
     released = {part.at(main) for part in parts}
     hardware = project.configuration
     if hardware is None or not released:
         return project
+    project = with_unrecorded_changes(project, released)
     fixed = project.fixed_parts - released
     kept_for = project.kept_for
     if kept_for is not None:
@@ -42,6 +44,12 @@ def release_parts(project: Project, parts: Iterable[DesignPart]) -> Project:
         return without_stored_hardware(project)
     automatic = tuple(part.name for part in parts_of(hardware) if part.at(main) not in fixed)
     return validated_copy(project, automatic=automatic, kept_for=kept_for)
+
+
+def reset_parts(project: Project, parts: Iterable[DesignPart]) -> Project:
+    """Return the project in which some parts follow the answers alone, without their changes by hand."""
+    parts = tuple(parts)
+    return without_hand_changes(release_parts(project, parts), parts)
 
 
 def budget_trade_offs_of(design: Design) -> TradeOffs:

@@ -23,9 +23,12 @@ from wizard.model.parts.renaming import Renamer, rename_configuration, rename_se
 
 
 def rename_stored_hardware(project: Project, rename: Renamer) -> Project:
-    """Rename the sites and servers in the delivered hardware, the fixed hardware and the options."""
+    """Rename the sites and servers in the delivered hardware, the fixed hardware, its changes and the options."""
 
     def renamed[Owner: (Project, Existing, DesignOption, UnnamedDesign)](owner: Owner) -> Owner:
+        if recorded := getattr(owner, "hand_changes", ()):
+            moved = tuple(change.model_copy(update=renamed_place(change, rename)) for change in recorded)
+            owner = owner.model_copy(update={"hand_changes": moved})
         if owner.configuration is None:
             return owner
         hardware = rename_configuration(owner.configuration, rename)

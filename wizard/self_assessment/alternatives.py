@@ -29,6 +29,7 @@ from wizard.model.values.faults import InputFault
 from wizard.model.values.money import ZERO
 from wizard.model.values.text import Text
 from wizard.offer.revision_labels import release_hardware
+from wizard.project.hand_changes import without_hand_changes
 from wizard.self_assessment.trade_offs import rules_traded_off
 
 _MAX_CHOICES: Final = 3
@@ -110,7 +111,7 @@ def _candidates(pricer: ChangePricer, selected: Alternative) -> list[Alternative
 def _released(design: Design, project: Project) -> Project:
     with suppress(InputFault):  # with too many earlier designs, undo still leads back
         project = keep_unnamed(project, design)
-    return release_hardware(project)
+    return without_hand_changes(release_hardware(project))
 
 
 def as_alternative(change: PricedChange) -> Alternative | None:

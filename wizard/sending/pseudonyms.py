@@ -32,6 +32,7 @@ _COPIED_FIELDS: Final = frozenset(
         "configuration",
         "automatic",
         "kept_for",
+        "hand_changes",
         "options",
         "unnamed_designs",
         "comparison",

@@ -18,6 +18,7 @@ from wizard.model.values.faults import InputFault
 from wizard.model.values.units import GIB
 from wizard.offer.items.position_edits import change_edit
 from wizard.project.answers import remove_sites
+from wizard.project.hand_changes import without_hand_changes
 from wizard.project.stored_hardware import without_stored_hardware
 
 pytestmark = pytest.mark.slow
@@ -41,7 +42,8 @@ def check_change(project, design, scope, pin, state):
     ]
     assert others[0] == others[1]
     assert not [found for found in changed.blockers if found.rule == "choice.parts_fit"]
-    assert without_stored_hardware(state.project) == project or project.pinned or pin == "topology"
+    answers = without_hand_changes(without_stored_hardware(state.project))
+    assert answers == project or project.pinned or pin == "topology"
     return before, now
 
 

@@ -1,4 +1,4 @@
-"""One manufacturer applies to every new server, and what is quoted, priced or fixed stays with a remark."""
+"""One manufacturer applies to every new server, and what is quoted or priced stays with a remark."""
 
 from decimal import Decimal
 from types import SimpleNamespace
@@ -8,13 +8,14 @@ import pytest
 from tests.support.days import DAY
 from tests.support.deals import SIZER, deal_of, deal_with_replicating_branches, machines
 from tests.support.prices.partner_files import WHOLE_QUOTE
-from wizard.choices.configurator.manufacturer import manufacturer_change, price_any_manufacturer, price_manufacturers
+from wizard.choices.configurator.manufacturer import price_any_manufacturer, price_manufacturers
 from wizard.choices.design.conflicts import find_conflicts
 from wizard.choices.redesign import describe_given_up_prices
 from wizard.engine.evaluation.manufacturer import OTHER_MANUFACTURER_KEY
 from wizard.engine.search.recommendation import describe_missing_model
 from wizard.flow.steps import new_project
 from wizard.model.inputs.answers import with_answers
+from wizard.model.labels.pin_table import main_nodes
 from wizard.model.parts.new_servers import new_servers
 from wizard.model.values.faults import InputFault
 from wizard.offer.editing.grid import enter_in_row, grid_rows
@@ -25,17 +26,6 @@ from wizard.project.manufacturer import (
 )
 
 CATALOGUE = SIZER.catalogue
-
-
-def priced(deal, maker):
-    return deal.pricer.price(manufacturer_change(maker, deal.assessment, CATALOGUE))
-
-
-def choose(deal, maker):
-    """Choose a manufacturer, and check that the total is the one that its entry has shown."""
-    change = priced(deal, maker)
-    assert deal.apply(change.project).total == change.total_net
-    return deal
 
 
 def is_all_from(deal, maker):
@@ -58,11 +48,11 @@ def test_a_manufacturer_alone_describes_no_hardware():
 def test_servers_priced_as_a_whole_stay_until_they_are_released():
     deal = deal_of(20, preferences__vendor="Lenovo").type_server_price(20_000)
     nodes = deal.hardware.clusters[0].groups
-    assert describe_given_up_prices(priced(deal, "Dell")) is None
-    assert choose(deal, "Dell").hardware.clusters[0].groups == nodes
+    assert describe_given_up_prices(deal.price_manufacturer("Dell")) is None
+    assert deal.choose_manufacturer("Dell").hardware.clusters[0].groups == nodes
     assert deal.hardware.backup.servers.chassis.part.is_made_by("Dell")
     assert remarks(deal) == ["The nodes remain from Lenovo instead of Dell."]
-    release = deal.buttons()["manufacturer-replace"]
+    release = deal.buttons()["size-again"]
     assert str(describe_given_up_prices(release)) == "This gives up your prices for the nodes as a whole."
     assert deal.apply(release.project).total == release.total_net
     assert is_all_from(deal, "Dell")
@@ -75,20 +65,20 @@ def test_the_choice_covers_every_site_and_releases_what_contradicts_it():
     deal = deal_with_replicating_branches().answer({"budget.net": None})
     with_any = deal.total
     deal.answer({"sites.1.preferences": {"vendor": "HPE"}, "sites.0.preferences": {"platform": "dl380-g12"}})
-    assert is_all_from(choose(deal, "Dell"), "Dell")
+    assert is_all_from(deal.choose_manufacturer("Dell"), "Dell")
     assert deal.project.configuration is None
     assert not deal.project.pinned
-    assert choose(deal, None).total == with_any
+    assert deal.choose_manufacturer(None).total == with_any
 
 
 @pytest.mark.slow
 def test_quoted_nodes_stay_and_are_named(tmp_path):
     deal = deal_of(30).use_quote(tmp_path, WHOLE_QUOTE[:1])
     nodes = deal.hardware.clusters[0].groups
-    assert choose(deal, "Dell").hardware.clusters[0].groups == nodes
+    assert deal.choose_manufacturer("Dell").hardware.clusters[0].groups == nodes
     (remark,) = remarks(deal)
     assert remark.startswith("The quoted nodes remain")
-    assert is_all_from(deal.include("manufacturer-replace"), "Dell")
+    assert is_all_from(deal.include("size-again"), "Dell")
 
 
 @pytest.mark.slow
@@ -97,10 +87,12 @@ def test_a_model_chosen_by_hand_keeps_the_manufacturer_of_the_other_servers():
     deal.apply(deal.editor().set("platform", "dl380-g12").project)
     assert deal.project.preferences.vendor == "Dell"
     assert remarks(deal) == ["The nodes remain from HPE instead of Dell."]
-    choose(deal, "Lenovo").fix_backup()
-    assert remarks(choose(deal, "Dell")) == [
-        "The nodes remain from HPE instead of Dell. The backup server remains from Lenovo instead of Dell."
-    ]
+    assert "This cannot keep your choice of ProLiant DL380" in str(
+        deal.price_manufacturer("Lenovo").describe_side_changes()
+    )
+    deal.choose_manufacturer("Lenovo").fix_backup()
+    assert remarks(deal.choose_manufacturer("Dell")) == ["The backup server remains from Lenovo instead of Dell."]
+    assert main_nodes(deal.choose_manufacturer("HPE").hardware.clusters[0]).chassis_id == "dl380-g12"
 
 
 @pytest.mark.slow
@@ -109,8 +101,11 @@ def test_prices_of_parts_are_named_before_they_are_given_up():
     chassis = grid_rows(deal.offer)[0].parts[0]
     deal.apply(enter_in_row(deal.project, chassis, grid_rows(deal.offer), "unit_net", Decimal(4000), DAY))
     before = deal.total
-    assert str(describe_given_up_prices(priced(deal, "Dell"))) == "This gives up your prices for the nodes’ chassis."
-    assert choose(choose(deal, "Dell"), "Lenovo").total == before
+    assert (
+        str(describe_given_up_prices(deal.price_manufacturer("Dell")))
+        == "This gives up your prices for the nodes’ chassis."
+    )
+    assert deal.choose_manufacturer("Dell").choose_manufacturer("Lenovo").total == before
 
 
 @pytest.mark.slow
@@ -121,7 +116,7 @@ def test_sent_servers_of_the_chosen_manufacturer_stay():
     deal.answer({"configuration": None, "automatic": None, "kept_for": None, "preferences.vendor": None})
     deal.keep_as(hardware).send()
     sent = deal.project.revisions
-    assert machines(choose(deal, "Lenovo").hardware) == machines(hardware)
+    assert machines(deal.choose_manufacturer("Lenovo").hardware) == machines(hardware)
     assert deal.project.revisions == sent
 
 
@@ -144,7 +139,7 @@ def test_a_manufacturer_without_a_fitting_model_gives_no_design_and_says_why():
 @pytest.mark.slow
 def test_only_a_high_surcharge_is_offered_as_a_saving():
     deal = deal_of(20, preferences__vendor="Dell")
-    with_any = priced(deal, None).total_net
+    with_any = deal.price_manufacturer(None).total_net
     surcharge = float(deal.total / with_any - 1)
     deal.answer({"rules": {"choice.manufacturer_surcharge": round(surcharge + 0.01, 2)}})
     assert price_any_manufacturer(deal.pricer, CATALOGUE) is None

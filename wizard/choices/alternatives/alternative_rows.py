@@ -103,6 +103,7 @@ def list_drawbacks(column: Alternative, offered: Offer | None) -> list[Text]:
     texts = [*design.missed_requirements, *describe_limits(column.offer), describe_drawback(design)]
     if offered is not None:
         texts.append(describe_side_changes(offered.sized, design, shows_topology=True))
+        texts.append(column.change.effect_on_hand_changes)
     if not any(texts) and (column.change.difference_net or 0) > 0:
         texts.append(Text("The higher price."))
     return list(dict.fromkeys(filter(None, texts)))

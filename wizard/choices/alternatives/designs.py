@@ -50,6 +50,7 @@ _DESIGN_FIELDS: Final = (
     "configuration",
     "automatic",
     "kept_for",
+    "hand_changes",
     "preferences",
     "workload",
     "inventory",
@@ -295,7 +296,7 @@ def _is_new(design: Alternative, others: Sequence[Alternative]) -> bool:
 def _leaving_offered(pricer: ChangePricer) -> Project:
     """Return the project with the user's hardware kept for later. A mere topology has a column that leads back."""
     project = pricer.project
-    if project.fixed_parts or project.pinned - {"topology"}:
+    if project.chosen_parts or project.pinned - {"topology"}:
         with suppress(InputFault):  # with too many earlier designs, undo still leads back
             return keeping_own_design(project, pricer.assessment)
     return project

@@ -7,13 +7,14 @@ from dataclasses import dataclass, replace
 from fractions import Fraction
 from typing import Final, Literal
 
-from wizard.choices.configurator.pin_scope import PinScope, is_users_choice, with_part_reset
+from wizard.choices.configurator.pin_scope import PinScope, chosen_pins, is_users_choice, with_part_reset
 from wizard.choices.purchases import Purchase, price_purchase
 from wizard.documents.offer.phrases.loss_words import describe_local_loss
 from wizard.engine.hardware_changes.additions import with_failover_nodes
 from wizard.engine.search.ranking import unexplained_deviations
 from wizard.flow.outcome import main_site_design
 from wizard.model.inputs.answers import AnswerChanges, get_answer, validated_copy, with_answers
+from wizard.model.inputs.design_parts import DesignPart
 from wizard.model.inputs.project import Availability, Project
 from wizard.model.labels.names import join_texts, join_with_and
 from wizard.model.parts.configuration import allows_node_count
@@ -24,7 +25,9 @@ from wizard.model.results.design import Design
 from wizard.model.results.server_failure import ServerFailure
 from wizard.model.values.durations import approximate_duration
 from wizard.model.values.text import Text
+from wizard.project.hand_changes import without_hand_changes
 from wizard.project.planning_rules import project_rules
+from wizard.project.stored_hardware import release_parts
 
 FailureLevel = Literal["basic", "takeover", "lossless"]
 
@@ -132,18 +135,22 @@ def _price_lower_level(level: FailureLevel, design: Design, pricer: ChangePricer
     scope = PinScope.of(design)
     remark = None
     if project.workload.groups and is_users_choice(project, "servers", scope):
-        if _has_chosen_servers(project, scope):
+        servers = [DesignPart("servers", scope.cluster)]
+        released = release_parts(project, servers)
+        if _has_pinned_servers(released, scope):
             remark = Text("This resets your choice of servers.")
-        project = with_part_reset(project, "servers", scope)
+        # The level decides the number of nodes and their storage, but not what is in each of them.
+        remaining = without_hand_changes(released, servers, ("nodes", "topology", "storage")).hand_changes
+        project = with_answers(with_part_reset(project, "servers", scope), {"hand_changes": remaining})
     asked = with_answers(project, LEVEL_ANSWERS[level](project, None))
     return pricer.price(Change.to(asked, level, LEVEL_TITLES[level], remark))
 
 
-def _has_chosen_servers(project: Project, scope: PinScope) -> bool:
-    """Return whether the user chose more than replication, which the level with some data loss pins by itself."""
+def _has_pinned_servers(project: Project, scope: PinScope) -> bool:
+    """Return whether the user pinned more than replication, which the level with some data loss pins by itself."""
     if project.preferences.topology in REPLICATED_TOPOLOGIES:
         project = with_answers(project, {"preferences.topology": None})
-    return is_users_choice(project, "servers", scope)
+    return bool(chosen_pins(project, "servers", scope))
 
 
 def _price_replication(lossless: PricedChange, pricer: ChangePricer) -> PricedChange:

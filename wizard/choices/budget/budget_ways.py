@@ -51,7 +51,7 @@ from wizard.model.values.text import ENGLISH, Language, Text
 from wizard.persistence.rulebook import bundled_rulebook
 from wizard.project.planning_rules import project_rules
 from wizard.project.site_layout import SITE_LOSS_PATH, SITE_TARGET_PATHS, main_layout, site_names
-from wizard.project.stored_hardware import release_parts
+from wizard.project.stored_hardware import reset_parts
 from wizard.project.trade_offs import holds_trade_offs
 
 NO_WAY: Final = Text("We found no design within this budget.")
@@ -264,8 +264,8 @@ def _tiers_of_losses(pricer: ChangePricer) -> list[list[list[Scenario]]]:
 
 def _releasing_hardware(project: Project) -> Iterator[list[Scenario]]:
     """Yield the step that lets the hardware which the user chose follow the answers again."""
-    if project.fixed_parts:
-        changes = _changed_sections(project, release_parts(project, project.fixed_parts))
+    if project.chosen_parts:
+        changes = _changed_sections(project, reset_parts(project, project.chosen_parts))
         yield [Scenario("release", Text("the hardware that you chose is sized again"), changes)]
 
 
@@ -447,7 +447,7 @@ def describe_conditions(change: PricedChange, before: Design) -> Iterator[Text]:
     yield from describe_weaker_site_recovery(before, design)
     if design.keeps_servers and not before.keeps_servers and not design.storage.specified:
         yield Text("The price has no storage: today’s must suffice.")
-    yield from filter(None, [describe_side_changes(before, design, shows_topology=True)])
+    yield from filter(None, [describe_side_changes(before, design, shows_topology=True), change.effect_on_hand_changes])
 
 
 def way_to_requirement(pricer: ChangePricer, language: Language) -> Iterator[PricedChange]:

@@ -1,4 +1,4 @@
-"""Change the visible design row by row. A change fixes the part that its row belongs to."""
+"""Change the visible design row by row. A change is recorded, and fixes the part that its row belongs to."""
 
 from __future__ import annotations
 
@@ -40,6 +40,7 @@ from wizard.model.results.design import Design
 from wizard.model.sales.selling_price import quantity_edits
 from wizard.model.values.faults import InputFault
 from wizard.model.values.text import Text
+from wizard.project.hand_changes import with_changed_row
 from wizard.project.stored_hardware import budget_trade_offs_of, offered_hardware, with_kept_hardware
 
 _FOLLOWING_PARTS: Final = {
@@ -139,7 +140,7 @@ class HardwareEditor:
     def choose_topology(self, topology: Topology) -> EditState:
         """Return the state with a topology for the whole project, and with servers that are sized for the need.
 
-        Unlike the row, this leaves changes by hand behind: three drives for Ceph would make ZFS a triple mirror.
+        Unlike the row, this keeps drives only as their capacity: three drives for Ceph would make ZFS a triple mirror.
         """
         state = self._state
         hardware = state.hardware
@@ -251,6 +252,8 @@ class HardwareEditor:
         site = before.clusters[index].key if before.clusters else None
         own = (pin, _SAME_PART.get(pin))
         required = {name: reason for name, reason in {**start.required, **after.required}.items() if name not in own}
+        if pin not in BACKUP_PINS:
+            project = with_changed_row(project, pin, before.clusters[index], after.configuration.clusters[index])
         return EditState(
             with_hardware(project, before, after.configuration, self.scope, start.trade_offs, [part_of_pin(pin, site)]),
             after.configuration,

@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Set
 from datetime import date
-from typing import Any
+from typing import Any, Final
 
 from wizard.choices.configurator.part_summary import parts_of_line
 from wizard.choices.configurator.pin_scope import PinScope, with_pins
@@ -13,19 +13,27 @@ from wizard.flow.sizing import Sizer
 from wizard.model.inputs.design_parts import BACKUP_PART, DesignPart, cluster_parts, parts_of, with_its_servers
 from wizard.model.inputs.offer_terms import OfferTerms
 from wizard.model.inputs.project import Project
-from wizard.model.inputs.revisions import is_unchanged_since_sent, revision_to_start_from, revision_with_kept_hardware
+from wizard.model.inputs.revisions import (
+    continues_an_order,
+    is_unchanged_since_sent,
+    revision_to_start_from,
+    revision_with_kept_hardware,
+)
 from wizard.model.inputs.standard import TradeOffs
-from wizard.model.labels.pin_table import PINS, hardware_values, main_nodes
+from wizard.model.labels.pin_table import PINS, hardware_values
 from wizard.model.parts.configuration import Configuration
+from wizard.model.parts.node_group import is_quoted
 from wizard.model.results.assessment import Assessment
 from wizard.model.results.change_pricing import ChangePricer, SizeFunction
 from wizard.model.results.design import Design
+from wizard.model.results.hand_changes import with_port_speeds
 from wizard.model.sales.lost_prices import has_entered_prices, main_kind, priced_lines
 from wizard.model.sales.priced_servers import find_builds
 from wizard.model.sales.selling_price import markup_ratio
 from wizard.model.sales.server_shares import has_shares, without_shares
 from wizard.model.values.faults import InputFault
 from wizard.model.values.text import Text
+from wizard.project.hand_changes import with_changed_size
 from wizard.project.stored_hardware import (
     budget_trade_offs_of,
     offered_hardware,
@@ -34,6 +42,8 @@ from wizard.project.stored_hardware import (
     with_kept_hardware,
 )
 from wizard.project.trade_offs import holds_trade_offs, with_fitted_trade_offs
+
+SIZE_AGAIN: Final = Text("Size again")
 
 
 def keeping_design(project: Project, assessment: Assessment) -> Project:
@@ -80,7 +90,7 @@ def may_have_hardware_to_keep(project: Project) -> bool:
 
 def is_fixed_or_priced(project: Project) -> bool:
     """Return whether a partner has chosen, priced or sent the hardware, so that a self-assessment must keep it."""
-    if project.fixed_parts or may_have_hardware_to_keep(project):
+    if project.chosen_parts or may_have_hardware_to_keep(project):
         return True
     has_margin = any(markup_ratio(pricing) is not None for pricing in (project.offer, *project.offer.groups))
     return has_margin and project.configuration is not None
@@ -96,7 +106,7 @@ def keeping_priced_and_sent(edited: Project, assessed: Project, assessment: Asse
         return edited
     hardware = offered_hardware(design)
     automatic = {part for part in parts_of(hardware) if assessment.part_states.get(part.name) == "automatic"}
-    staying = automatic & {*_priced_parts(assessed, design), *_parts_as_sent(assessed, hardware)}
+    staying = automatic & {*priced_parts(assessed, design), *parts_as_sent(assessed, hardware)}
     if not staying:
         return edited
     others = (part for part in automatic if with_its_servers(part) not in staying)
@@ -114,7 +124,8 @@ def keeping_after_sizing(edited: Project, before: Project, size: SizeFunction, o
         return edited
 
 
-def _priced_parts(project: Project, design: Design) -> Iterator[DesignPart]:
+def priced_parts(project: Project, design: Design) -> Iterator[DesignPart]:
+    """Yield the servers for which, or for whose main parts, a price is entered."""
     parts = design.configuration.parts()
     for line in priced_lines(project.offer, design.bill):
         if main_kind(parts.get(line.part)) is not None:
@@ -122,8 +133,8 @@ def _priced_parts(project: Project, design: Design) -> Iterator[DesignPart]:
             yield from map(with_its_servers, parts_of_line(line, design.configuration))
 
 
-def _parts_as_sent(project: Project, hardware: Configuration) -> Iterator[DesignPart]:
-    """Yield the servers that a new search has chosen exactly as they were sent."""
+def parts_as_sent(project: Project, hardware: Configuration) -> Iterator[DesignPart]:
+    """Yield the servers that are exactly as they were sent."""
     revision = revision_to_start_from(project)
     sent = None if revision is None else revision.unedited_configuration or revision.configuration
     if sent is None:
@@ -134,6 +145,19 @@ def _parts_as_sent(project: Project, hardware: Configuration) -> Iterator[Design
     for cluster in hardware.clusters:
         if cluster.groups == sent_nodes.get(cluster.key):
             yield DesignPart("servers", cluster.key)
+
+
+def replaceable_servers(project: Project, hardware: Configuration) -> Iterator[DesignPart]:
+    """Yield the fixed servers that a search with the changes by hand can replace, without losing a decision."""
+    if not project.workload.groups or continues_an_order(project):
+        return
+    for cluster in hardware.clusters:
+        servers = DesignPart("servers", cluster.key)
+        new_groups = [group for group in cluster.groups if not group.owned]
+        has_parts_marked_owned = any(part.owned for group in new_groups for part in group.components())
+        is_fixed = servers.at(project.main_cluster) in project.fixed_parts
+        if is_fixed and not has_parts_marked_owned and not any(map(is_quoted, new_groups)):
+            yield servers
 
 
 def pricer_of(project: Project, assessment: Assessment, size: SizeFunction, on: date) -> ChangePricer:
@@ -220,6 +244,16 @@ def with_hardware(
     return with_kept_hardware(project, after, trade_offs, fix)
 
 
+def with_fix_recorded(project: Project, before: Configuration, after: Configuration, fixed: Set[DesignPart]) -> Project:
+    """Return the project that records as changes by hand what a button does to the ``fixed`` servers."""
+    main = project.main_cluster
+    for cluster in after.clusters:
+        earlier = before.cluster_at(cluster.key or main)
+        if earlier is not None and DesignPart("servers", cluster.key).at(main) in fixed:
+            project = with_changed_size(project, earlier, cluster)
+    return project
+
+
 def _without_contradicted_pins(
     project: Project, before: Configuration, after: Configuration, scope: PinScope
 ) -> Project:
@@ -242,7 +276,4 @@ def _allows(pin: str, asked: object, value: object) -> bool:
 
 
 def _values(configuration: Configuration, index: int) -> dict[str, Any]:
-    speeds: dict[str, int] = {
-        ports.network: ports.gbps for ports in main_nodes(configuration.clusters[index]).connections
-    }
-    return hardware_values(configuration, index, speeds)
+    return hardware_values(configuration, index, with_port_speeds(configuration.clusters[index]).gbps)

@@ -1,4 +1,4 @@
-"""Choose the manufacturer of all new servers. The sizing stays automatic, and what is quoted, priced or fixed stays."""
+"""Choose the manufacturer of all new servers. They keep their changes by hand, and what is quoted or priced stays."""
 
 from __future__ import annotations
 
@@ -8,14 +8,17 @@ from fractions import Fraction
 from functools import partial
 from typing import Final
 
+from wizard.choices.configurator.keeping import SIZE_AGAIN, parts_as_sent, priced_parts, replaceable_servers
 from wizard.engine.evaluation.manufacturer import OTHER_MANUFACTURER_KEY
 from wizard.model.inputs.answers import with_answer
 from wizard.model.inputs.design_parts import BACKUP_PART, DesignPart, parts_of, with_its_servers
 from wizard.model.inputs.project import Project
+from wizard.model.labels.names import join_texts
 from wizard.model.parts.catalogue import Catalogue
 from wizard.model.parts.new_servers import NewServers, new_servers
 from wizard.model.results.assessment import Assessment
 from wizard.model.results.change_pricing import Change, ChangePricer, PricedChange
+from wizard.model.results.design import Design
 from wizard.model.sales.lost_prices import whole_server_models
 from wizard.model.values.text import Text
 from wizard.project.manufacturer import with_manufacturer
@@ -37,13 +40,24 @@ def _choose(maker: str | None, assessment: Assessment | None, catalogue: Catalog
         return chosen
     design = assessment.chosen
     hardware = offered_hardware(design)
+    chosen = release_parts(chosen, _following_servers(project, maker, design))
     staying = _staying_parts(project, maker, assessment)
     if not staying:
         return chosen
     kept = with_kept_hardware(chosen, hardware, budget_trade_offs_of(design))
-    fixed = project.fixed_parts
+    fixed = chosen.fixed_parts
     others = (part for part in parts_of(hardware) if with_its_servers(part) not in staying)
     return release_parts(kept, (part for part in others if part.at(project.main_cluster) not in fixed))
+
+
+def _following_servers(project: Project, maker: str | None, design: Design) -> set[DesignPart]:
+    """Return the fixed nodes that are sized again for a manufacturer."""
+    hardware = offered_hardware(design)
+    replaceable = set(replaceable_servers(project, hardware))
+    nodes = (servers for servers in new_servers(hardware) if servers.role == "compute")
+    others = {_part_of(servers) for servers in nodes if maker is None or not servers.model.is_made_by(maker)}
+    committed = {*priced_parts(project, design), *parts_as_sent(project, hardware)}
+    return (replaceable & others) - committed
 
 
 def _staying_parts(project: Project, maker: str | None, assessment: Assessment) -> set[DesignPart]:
@@ -74,6 +88,15 @@ class PricedManufacturer:
     change: PricedChange
     lacks_model: bool
     """Whether the design would get a blocker that it does not have with any manufacturer."""
+
+    @property
+    def remark(self) -> Text | None:
+        """Names the servers that would stay, and what else the choice does."""
+        design = None if self.change.assessment is None else self.change.assessment.chosen
+        findings = () if design is None else design.findings
+        sentences = [finding.text for finding in findings if finding.key == OTHER_MANUFACTURER_KEY]
+        sentences += filter(None, [self.change.describe_side_changes()])
+        return join_texts(sentences, " ") if sentences else None
 
 
 def price_manufacturers(
@@ -111,7 +134,7 @@ def manufacturer_fixes(pricer: ChangePricer, catalogue: Catalogue) -> Iterator[P
     mixed = tuple(finding for finding in design.findings if finding.key == OTHER_MANUFACTURER_KEY)
     if mixed:
         replacing = partial(_with_other_servers_released, maker, pricer.assessment, catalogue)
-        priced = pricer.price(Change("manufacturer-replace", Text("Replace with {name}", name=maker), replacing))
+        priced = pricer.price(Change("size-again", SIZE_AGAIN, replacing))
         if priced.design is not None:
             yield replace(priced, mends=mixed)
 

@@ -14,7 +14,7 @@ from wizard.model.parts.configuration import Configuration
 from wizard.model.parts.topology import ClusterRole, Topology, cluster_key
 from wizard.model.results.design import ClusterDesign, Design
 from wizard.project.site_layout import main_site_name
-from wizard.project.stored_hardware import release_parts
+from wizard.project.stored_hardware import release_parts, reset_parts
 
 _ROLE_ORDER = ("main", "further", "branch", "standby")
 
@@ -103,8 +103,8 @@ def chosen_pins(project: Project, kind: DesignPartKind, scope: PinScope) -> tupl
 
 
 def is_users_choice(project: Project, kind: DesignPartKind, scope: PinScope) -> bool:
-    """Return whether a part is fixed or has pins."""
-    return _part_in(project, kind, scope) in project.fixed_parts or bool(chosen_pins(project, kind, scope))
+    """Return whether a part is fixed, was changed by hand or has pins."""
+    return _part_in(project, kind, scope) in project.chosen_parts or bool(chosen_pins(project, kind, scope))
 
 
 def with_part_reset(project: Project, kind: DesignPartKind, scope: PinScope) -> Project:
@@ -112,7 +112,7 @@ def with_part_reset(project: Project, kind: DesignPartKind, scope: PinScope) -> 
     parts = [_part_in(project, kind, scope)]
     if kind == "servers" and scope.role == "main" and BACKUP_PART not in project.fixed_parts:
         parts.append(BACKUP_PART)  # its ports follow these servers' switches
-    released = release_parts(project, parts)
+    released = reset_parts(project, parts)
     pins = chosen_pins(project, kind, scope)
     return with_pins(released, dict.fromkeys(pins), scope) if pins else released
 

@@ -7,12 +7,12 @@ from dataclasses import dataclass, replace
 from itertools import chain, islice
 from typing import Final
 
-from wizard.choices.configurator.keeping import with_hardware
+from wizard.choices.configurator.keeping import with_fix_recorded, with_hardware
 from wizard.choices.configurator.pin_scope import PinScope
 from wizard.engine.bill_edits.quantity import with_backup
 from wizard.engine.evaluation.backup_requests import UNWANTED_KEY, unwanted_items, without_items
 from wizard.engine.evaluation.omissions import IDLE_SERVERS_KEY
-from wizard.engine.hardware_changes.change import changeable_pins, values_set_by_hand
+from wizard.engine.hardware_changes.change import changeable_pins, chosen_values
 from wizard.engine.hardware_changes.cluster_edit import ClusterEdit
 from wizard.engine.hardware_changes.fixes import find_fixes, find_other_topologies
 from wizard.engine.hardware_changes.topology import searched_cluster, with_searched_cluster
@@ -23,11 +23,12 @@ from wizard.model.inputs.project import Project
 from wizard.model.inputs.standard import TradeOffs
 from wizard.model.labels.names import PART_LABELS, join_texts
 from wizard.model.labels.pin_table import describe_pin
+from wizard.model.parts.node_group import is_quoted
 from wizard.model.results.change_pricing import Change, ChangePricer, PricedChange
 from wizard.model.results.design import Design
 from wizard.model.results.findings import Finding
 from wizard.model.values.text import Text
-from wizard.project.stored_hardware import budget_trade_offs_of, offered_hardware, release_parts, with_kept_hardware
+from wizard.project.stored_hardware import budget_trade_offs_of, offered_hardware, reset_parts, with_kept_hardware
 
 _MAX_RELEASES_TRIED: Final = 4
 _DESCRIBED_PINS: Final = ("nodes_per_site", "platform", "sockets", "cpu", "memory_per_node", "drives_per_node", "drive")
@@ -71,7 +72,8 @@ class OwnDesign:
         for number, fix in enumerate(chain(same_topology, find_other_topologies(own, self.context))):
             if fix.configuration == own:
                 continue
-            project = with_hardware(self.project, own, fix.configuration, self.scope, self.trade_offs)
+            project = with_fix_recorded(self.project, own, fix.configuration, self.project.fixed_parts)
+            project = with_hardware(project, own, fix.configuration, self.scope, self.trade_offs)
             for priced in self._priced(Change.to(project, f"hardware-{number}", fix.title, fix.details), blockers[:1]):
                 is_fixed = True
                 yield priced
@@ -88,7 +90,7 @@ class OwnDesign:
             names = join_texts(dict.fromkeys(PART_LABELS[part.kind] for part in parts))
             title = Text("Reset: {parts}", parts=names)
             details = Text("Rackwright then chooses these parts again.")
-            change = Change.to(release_parts(self.project, parts), "release", title, details)
+            change = Change.to(reset_parts(self.project, parts), "release", title, details)
             yield from self._priced(change, self.design.blockers[:1])
 
     def removals(self) -> Iterator[PricedChange]:
@@ -107,7 +109,7 @@ class OwnDesign:
             for request in requests:
                 if not request.needs_servers:
                     idle_parts += cluster_parts(request.key)
-            projects[IDLE_SERVERS_KEY] = release_parts(self.project, idle_parts)
+            projects[IDLE_SERVERS_KEY] = reset_parts(self.project, idle_parts)
         for key, project in projects.items():
             finding = findings[key]
             yield from self._priced(Change.to(project, key, Text("Remove"), finding.text), (finding,))
@@ -121,7 +123,9 @@ class OwnDesign:
         if "topology" not in changeable_pins(own, scope.index_in(own)):
             return None
         edit = ClusterEdit.of(own, scope.index_in(own), self.context)
-        chosen = values_set_by_hand(edit).values
+        if is_quoted(edit.nodes):
+            return None
+        chosen = chosen_values(edit).values
         if not chosen or (found := searched_cluster(edit, edit.cluster.topology, _with_totals(chosen, edit))) is None:
             return None
         other = with_searched_cluster(edit, found)

@@ -44,7 +44,7 @@ class DesignTab:
 
 def is_own_design(project: Project) -> bool:
     """Return whether the user has chosen any hardware; a manufacturer alone does not count."""
-    return bool(project.fixed_parts or project.pinned)
+    return bool(project.chosen_parts or project.pinned)
 
 
 def with_automatic_design(project: Project) -> Project:

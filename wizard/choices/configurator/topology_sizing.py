@@ -14,6 +14,7 @@ from wizard.model.parts.topology import REPLICATED_TOPOLOGIES, Topology
 from wizard.model.results.assessment import is_closest_match
 from wizard.model.results.change_pricing import SizeFunction, feasible_design
 from wizard.model.results.design import Design
+from wizard.project.hand_changes import without_hand_changes
 from wizard.project.planning_rules import project_rules
 from wizard.project.stored_hardware import budget_trade_offs_of, offered_hardware, release_parts, with_kept_hardware
 
@@ -57,6 +58,7 @@ def _with_topology_pinned(project: Project, topology: Topology, scope: PinScope)
         project = with_answer(release_parts(project, parts), "existing.keep_nodes", None)
     else:
         project = release_parts(project, cluster_parts(scope.cluster))
+    project = without_hand_changes(project, cluster_parts(scope.cluster), ("topology", "storage"))
     return with_pins(project, {"topology": topology}, scope)
 
 

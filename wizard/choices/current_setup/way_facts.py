@@ -68,6 +68,7 @@ def describe_way(
     for purchase in _further_purchases(price.design):
         if any(purchase not in purchases for purchases in others):
             facts.append(purchase)
+    facts.append(price.effect_on_hand_changes)
     return join_texts(filter(None, facts), " · ")
 
 

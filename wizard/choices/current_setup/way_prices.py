@@ -22,6 +22,7 @@ from wizard.model.inputs.stored_inventory import HardwareWay
 from wizard.model.results.assessment import Assessment
 from wizard.model.results.change_pricing import Change, SizeFunction, design_sizer, feasible_design, price_change
 from wizard.model.results.design import Design
+from wizard.model.results.hand_changes import SizedProject, describe_effect_on_changes
 from wizard.model.values.text import Text
 
 
@@ -36,11 +37,13 @@ class WayPrice:
     obstacle: Text | None = None
     is_alternative: bool = False
     """Whether the way is possible, but loses to a cheaper design."""
+    effect_on_hand_changes: Text | None = None
 
 
 def price_way(project: Project, cluster: PlannedCluster, way: HardwareWay, size: SizeFunction, on: date) -> WayPrice:
     """Return the price of a way. If the sizing falls back on new hardware, that is no price of this way."""
     priced = price_change(project, way_change(cluster, way), design_sizer(size, on))
+    before = project
     project = priced.project
     assessment = priced.assessment
     if assessment is None:
@@ -57,7 +60,11 @@ def price_way(project: Project, cluster: PlannedCluster, way: HardwareWay, size:
         # Of several clusters, only the chosen topologies are known.
         text = Text("The design does not use the array.") if design.per_site else Text("No design can use the array.")
         return WayPrice(obstacle=next(reasons, text))
-    return WayPrice(priced.total_net, own)
+    effect = None
+    if before.chosen_parts and way != cluster.way:
+        offered = SizedProject(before, size(before, on, depth="design").chosen)
+        effect = describe_effect_on_changes(offered, SizedProject(project, design))
+    return WayPrice(priced.total_net, own, effect_on_hand_changes=effect)
 
 
 def _can_use_array(project: Project, cluster: PlannedCluster, size: SizeFunction, on: date) -> bool:

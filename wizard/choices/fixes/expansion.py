@@ -83,6 +83,7 @@ def _delivered(design: Design, project: Project, years: int) -> Change:
     """Return the change after which the customer owns a design and plans for ``years``; manual edits do not apply."""
     changes = {
         "kept_for": None,
+        "hand_changes": None,
         "automatic": None,
         "configuration": None,
         "next_revision": "size-again",

@@ -17,6 +17,7 @@ from wizard.model.results.design import Design
 from wizard.model.values.faults import InputFault
 from wizard.model.values.text import Language, Text
 from wizard.offer.revision_labels import release_hardware
+from wizard.project.hand_changes import without_hand_changes
 from wizard.project.site_layout import main_site_name
 from wizard.project.stored_hardware import budget_trade_offs_of, with_kept_hardware
 from wizard.project.stored_names import rename_options
@@ -25,8 +26,8 @@ _OWN_PREFERENCES = ("standard", "waived", "reduced", *CLUSTER_PINS, *BACKUP_PINS
 
 
 def without_own_hardware(project: Project) -> Project:
-    """Return the project without stored hardware and pins; a pinned manufacturer is kept."""
-    return clear_pins(release_hardware(project))
+    """Return the project without stored hardware, changes by hand and pins; a pinned manufacturer is kept."""
+    return clear_pins(without_hand_changes(release_hardware(project)))
 
 
 def select_standard(project: Project, standard: DesignStandard) -> Project:
@@ -44,6 +45,7 @@ def _stored_fields(project: Project, design: Design) -> dict[str, Any]:
         "configuration": design.configuration,
         "preferences": project.preferences,
         "answers": design_answers(project),
+        "hand_changes": project.hand_changes,
     }
     return {**fields, "site_pins": site_pins} if any(pins != NO_PINS for pins in site_pins) else fields
 
@@ -140,7 +142,7 @@ def select_option(project: Project, option: DesignOption | UnnamedDesign) -> Pro
         if (value := getattr(option.preferences, name)) != getattr(project.preferences, name):
             changes[f"preferences.{name}"] = value or None
     hardware = {"configuration": option.configuration, "automatic": option.automatic, "kept_for": option.kept_for}
-    return with_answers(project, changes | hardware)
+    return with_answers(project, changes | hardware | {"hand_changes": option.hand_changes})
 
 
 def select_design(project: Project, design: ComparedDesign) -> Project:

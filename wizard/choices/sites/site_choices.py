@@ -37,7 +37,7 @@ from wizard.project.site_layout import (
     with_link_value,
     with_main_layout,
 )
-from wizard.project.stored_hardware import release_parts
+from wizard.project.stored_hardware import reset_parts
 
 LAYOUT_TITLES: Final[Mapping[MainLayout, Text]] = {
     "single": Text("One site"),
@@ -207,7 +207,7 @@ def _with_hardware_as_cause(key: RowKey, price: RowPrice, pricer: ChangePricer) 
     # A pinned topology for one site rules out a cluster across two. The other rows name a more exact cause.
     automatic = clear_pins(project) if key == "rooms" else project
     if project.fixed_parts:
-        automatic = release_parts(automatic, project.fixed_parts)
+        automatic = reset_parts(automatic, project.fixed_parts)
     if automatic != project:
         released = pricer.price(Change.to(automatic, key, price.change.title))
         if layout_obstacle(released) is None:

@@ -22,9 +22,10 @@ from wizard.model.parts.configuration import (
 )
 from wizard.model.parts.node_group import is_quoted
 from wizard.model.results.change_pricing import ChangePricer
+from wizard.model.results.hand_changes import all_hand_changes
 from wizard.model.values.faults import InputFault
 from wizard.project.site_layout import main_layout, with_link_value
-from wizard.project.stored_hardware import offered_hardware, release_parts, single_site_cluster
+from wizard.project.stored_hardware import offered_hardware, reset_parts, single_site_cluster
 
 _SERVER_PINS: Final = ("platform", "cpu", "sockets", "memory_per_node", "gpu", "drive", "drives_per_node")
 
@@ -78,7 +79,7 @@ def _adapted_cluster(
     found = _search(project, pins, pricer)
     if found is None or not _is_fixed(project, "servers"):
         return found
-    if found.nodes < chosen.nodes and _keeps_node_count(chosen, pricer):
+    if found.nodes < chosen.nodes and _is_node_count_chosen(chosen, pricer.project):
         found = _search(project, pins | {"nodes_per_site": ceil(chosen.nodes / found.rooms)}, pricer)
         if found is None or found.nodes < chosen.nodes:
             return None
@@ -96,19 +97,19 @@ def _pins_of(chosen: ClusterConfiguration, project: Project) -> dict[str, object
     return {name: value for name, value in pins.items() if value is not None}
 
 
-def _keeps_node_count(chosen: ClusterConfiguration, pricer: ChangePricer) -> bool:
+def _is_node_count_chosen(chosen: ClusterConfiguration, project: Project) -> bool:
     """Return whether the number of nodes is a minimum. It is not if only the second site had asked for so many."""
     if chosen.rooms == 1:
         return True
-    # No file records which row was changed by hand, so the number is compared with the search's.
-    automatic = _search(pricer.project, {}, pricer)
-    return automatic is None or automatic.nodes != chosen.nodes
+    main = project.main_cluster
+    changes = (change for change in all_hand_changes(project) if change.part(main).cluster == main)
+    return any(change.subject == "nodes" and not change.is_taken_back for change in changes)
 
 
 def _search(project: Project, pins: dict[str, object], pricer: ChangePricer) -> ClusterConfiguration | None:
     """Return the main cluster that the search finds with some pins. The row itself reports a slow link."""
     main = project.main_cluster
-    searched = with_pins(release_parts(project, cluster_parts(main)), pins, PinScope(main))
+    searched = with_pins(reset_parts(project, cluster_parts(main)), pins, PinScope(main))
     for link in ("rooms", "standby"):
         searched = with_link_value(searched, None, link, "gbps")
     try:

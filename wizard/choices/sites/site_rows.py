@@ -93,7 +93,7 @@ def describe_other_changes(key: RowKey, price: RowPrice) -> Text | None:
     if keeps_storage and (spans_sites or was_mirrored or key == "mirror"):
         shown_roles.append("main")
     side_changes = describe_side_changes(before, change.design, shown_roles=shown_roles)
-    sentences = list(filter(None, (side_changes, *describe_lost_price(change, before))))
+    sentences = list(filter(None, (side_changes, change.effect_on_hand_changes, *describe_lost_price(change, before))))
     return join_texts(sentences, " ") if sentences else None
 
 

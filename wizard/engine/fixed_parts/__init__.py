@@ -13,7 +13,9 @@ One mechanism keeps hardware, whether a change by hand, a button or a sent revis
 - A server with a typed price that is sized again keeps its model, if that suffices.
 - ``design.py`` puts given servers into their ``ClusterRequest``, and sizes the rest with the usual loop.
 - ``project/stored_hardware.py`` alone stores and releases parts. A supplier's servers are stored as fixed ones.
-- ``choices/redesign.py`` prices a new search for the parts that are not fixed.
+- ``project.hand_changes`` records what the user changed in fixed servers. Once a choice has released them,
+  ``flow/hand_changes.py`` gives these changes to the searched ones.
+- ``choices/redesign.py`` prices a new search for the parts that are not fixed, and for servers changed by hand.
 
 Given and searched servers are completed by the same code: ``SwitchPlanner`` chooses the switches, and
 ``with_third_vote`` decides on the QDevice host.

@@ -16,27 +16,27 @@ from wizard.engine.hardware_changes.gpus import set_gpu
 from wizard.engine.hardware_changes.network import has_new_network, set_network
 from wizard.engine.hardware_changes.topology import (
     ChosenValues,
-    searched_cluster,
     set_node_count,
     set_topology,
-    with_searched_cluster,
 )
 from wizard.engine.requirements.context import Context
 from wizard.engine.violations.cluster import hardware_violations
+from wizard.model.inputs.hand_changes import AMOUNTS
 from wizard.model.inputs.pins import BACKUP_PINS, PORT_PINS
 from wizard.model.labels.pin_table import backup_values, data_pools, main_nodes
 from wizard.model.parts.catalogue import Cpu, Drive, Gpu, Part, Platform
 from wizard.model.parts.configuration import ClusterConfiguration, Configuration, storage_family
 from wizard.model.parts.node_group import PoolLayout, StorageMedium, is_quoted
-from wizard.model.parts.topology import Topology
+from wizard.model.parts.topology import Topology, cluster_key
+from wizard.model.results.hand_changes import is_met
 from wizard.model.values.faults import InputFault
 from wizard.model.values.text import Text
 
-_AMOUNTS = ("nodes_per_site", "memory_per_node", "drives_per_node")
-_CAUSES_FIRST = (
+_SEARCHED_ROWS = (
     "nodes_per_site",
     "memory_per_node",
     "drive",
+    "drive_kind",
     "drives_per_node",
     "gpu",
     "cpu",
@@ -44,7 +44,10 @@ _CAUSES_FIRST = (
     *PORT_PINS,
     "platform",
 )
-"""The values that a user can set; a change of one may bring changes of the later ones."""
+"""The rows whose values a search in another topology keeps, the most important first."""
+_ROW_OF_SUBJECT = {"nodes": "nodes_per_site", "capacity": "drives_per_node"}
+_PARTS_OF_SUBJECT = {"cores": ("cpu", "sockets"), "capacity": ("drive",)}
+"""The rows that give servers without a record their size."""
 
 
 class ChangedHardware(NamedTuple):
@@ -190,25 +193,22 @@ def _buildable(edit: ClusterEdit, pin: str, change: Callable[[], ClusterEdit]) -
     return changed
 
 
-def values_set_by_hand(edit: ClusterEdit) -> ChosenValues:
-    """Return the values of a cluster that are not the search's, without those that only followed from another.
-
-    No file records which row was changed. So the differences are applied to the search's cluster one by one.
-    """
-    automatic = searched_cluster(edit, edit.cluster.topology, {})
-    if automatic is None or is_quoted(edit.nodes):
-        return ChosenValues({pin: edit.values[pin] for pin in _CAUSES_FIRST if pin in edit.values})
-    replayed = with_searched_cluster(edit, automatic)
-    raised = frozenset(pin for pin in _AMOUNTS if edit.values.get(pin, 0) > replayed.values.get(pin, 0))
-    chosen = {}
-    for pin in _CAUSES_FIRST:
-        value = edit.values.get(pin)
-        if value in (None, replayed.values.get(pin)):
+def chosen_values(edit: ClusterEdit) -> ChosenValues:
+    """Return the values of a cluster's rows that the user has changed by hand."""
+    main = cluster_key(edit.project.answers.main_site.name)
+    values: dict[str, Any] = {}
+    raised = set()
+    for change in edit.project.hand_changes:
+        is_own = change.part(main).cluster == (edit.cluster.key or main)
+        if not is_own or change.is_taken_back or not is_met(change, edit.cluster):
             continue
-        chosen[pin] = value
-        with suppress(InputFault):
-            replayed = changed_cluster(replayed, pin, value)
-    return ChosenValues(chosen, raised)
+        rows = [_ROW_OF_SUBJECT.get(change.subject, change.subject)]
+        if change.sized is None:
+            rows += _PARTS_OF_SUBJECT.get(change.subject, ())
+        values |= {row: edit.values[row] for row in rows if row in edit.values and row in _SEARCHED_ROWS}
+        if change.subject in AMOUNTS and not change.is_maximum:
+            raised.add(rows[0])
+    return ChosenValues({row: values[row] for row in _SEARCHED_ROWS if row in values}, frozenset(raised))
 
 
 def _dispatch(edit: ClusterEdit, pin: str, value: Any) -> ClusterEdit:
@@ -217,7 +217,7 @@ def _dispatch(edit: ClusterEdit, pin: str, value: Any) -> ClusterEdit:
     if pin in PORT_PINS:
         return set_network(edit, pin, _part(value, Part, context).id if pin == "switch" else value)
     if pin == "topology":
-        return set_topology(edit, value, values_set_by_hand(edit))
+        return set_topology(edit, value, chosen_values(edit))
     if pin == "platform":
         return machines.set_platform(edit, _part(value, Platform, context))
     if pin == "gpu":

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
+from dataclasses import replace
 from datetime import date
 
 from wizard.engine.bill.pricing import OfferPrices, catalogue_at_selling_prices
@@ -22,6 +23,7 @@ from wizard.model.inputs.project import Project
 from wizard.model.inputs.standard import NO_TRADE_OFFS
 from wizard.model.parts.catalogue import Catalogue
 from wizard.model.results.conversion import in_one_currency
+from wizard.model.results.hand_changes import all_hand_changes
 from wizard.model.values.rulebook import Rulebook
 
 
@@ -52,7 +54,8 @@ def change_context(project: Project, catalogue: Catalogue, rulebook: Rulebook, o
         trade_offs = project.kept_for.trade_offs
     searched = with_possible_pins(project, catalogue) if project.configuration else project
     answers = resolve_answers(searched, proposer.rules, trade_offs)
-    return build_context(answers, proposer.compared_parts(), Ledger(proposer.rules), on)
+    context = build_context(answers, proposer.compared_parts(), Ledger(proposer.rules), on)
+    return replace(context, hand_changes=all_hand_changes(project))
 
 
 def undominated_parts(

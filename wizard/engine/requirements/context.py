@@ -10,6 +10,7 @@ from wizard.engine.calculation.ledger import Ledger
 from wizard.engine.requirements.answers import Answers
 from wizard.engine.requirements.design_standard import NO_LIMITS, Limits
 from wizard.engine.requirements.grown_demand import Demand, project_demand
+from wizard.model.inputs.hand_changes import HandChange
 from wizard.model.parts.catalogue import Catalogue, Drive
 from wizard.model.parts.ups import UpsUnits
 from wizard.model.results.findings import AdviceRole, Finding, Reason
@@ -31,6 +32,8 @@ class Context:
     """The limits of the current search. An evaluation never reads them."""
     sold_ups: tuple[UpsUnits, ...] = ()
     """The UPS units of a sent revision, which are kept instead of being chosen again."""
+    hand_changes: tuple[HandChange, ...] = ()
+    """The project's changes by hand, which another topology keeps. Only a change of hardware reads them."""
 
     @property
     def growth_start(self) -> date:

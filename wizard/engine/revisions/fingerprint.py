@@ -31,6 +31,7 @@ UNCOVERED_FIELDS = (
     "comparison",
     "next_revision",
     "kept_for",
+    "hand_changes",
     "catalogue_currency",
 )
 """The fields of a project that the digest leaves out."""

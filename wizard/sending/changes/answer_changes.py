@@ -30,6 +30,7 @@ _IGNORED_FIELDS: Final = {
     "catalogue_currency",
     "automatic",
     "kept_for",
+    "hand_changes",
 }
 _MAX_NAMED_SITES: Final = 10
 
