@@ -7,7 +7,9 @@ from PySide6.QtWidgets import QHBoxLayout, QWidget
 
 from wizard.model.inputs.design_parts import DesignPartKind
 from wizard.model.labels.names import PART_LABELS
-from wizard.ui.text.i18n import localise, tr
+from wizard.model.values.text import Text
+from wizard.ui.text.i18n import escape_tooltip, localise, tr
+from wizard.ui.text.screen_reader import set_accessible_description
 from wizard.ui.widgets.base import create_button, create_label, set_style_property
 
 _HEIGHT = 26
@@ -28,7 +30,6 @@ class PartHeader(QWidget):
         self.state.setMargin(4)
         self.release_button = create_button(tr("Reset"), "link", name=f"release-part-{kind}")
         self.release_button.setAccessibleName(tr("Reset: {parts}", parts=name))
-        self.release_button.setToolTip(tr("Size this part automatically again"))
         self.release_button.clicked.connect(self._on_release)
         self.subtotal = create_label("", "amount")
         self.row = QHBoxLayout(self)
@@ -54,6 +55,14 @@ class PartHeader(QWidget):
         self.release_button.setVisible(is_chosen)
         self.subtotal.setText(subtotal)
         self.subtotal.setVisible(not is_brief)
+
+    def name_changes(self, changes: Text | None) -> None:
+        """Say which changes by hand the Reset button discards."""
+        lines = [tr("Size this part automatically again")]
+        if changes is not None:
+            lines.append(tr("Reset discards your changes by hand: {changes}.", changes=changes))
+        self.release_button.setToolTip(escape_tooltip("\n".join(lines)))
+        set_accessible_description(self.release_button, " ".join(lines[1:]))
 
     def _on_release(self) -> None:
         self.release_requested.emit(self._kind)

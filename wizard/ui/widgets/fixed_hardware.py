@@ -5,8 +5,10 @@ from __future__ import annotations
 from PySide6.QtWidgets import QFrame, QHBoxLayout
 
 from wizard.model.labels.names import PART_LABELS, join_texts
+from wizard.model.parts.configuration import NO_HARDWARE
+from wizard.model.results.hand_changes import name_hand_changes
 from wizard.model.values.text import Text
-from wizard.project.stored_hardware import release_parts
+from wizard.project.stored_hardware import reset_parts
 from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import tr
 from wizard.ui.widgets.base import create_button, create_label
@@ -32,11 +34,16 @@ class FixedHardwareNotice(QFrame):
 
     def refresh(self) -> None:
         """Name the fixed parts, if there are any."""
-        kinds = {part.kind for part in self._session.project.fixed_parts}
+        project = self._session.project
+        kinds = {part.kind for part in project.fixed_parts}
         names = join_texts(label for kind, label in PART_LABELS.items() if kind in kinds)
-        self.text.setText(tr("You chose these yourself, so they stay: {parts}.", parts=names))
+        sentences = [tr("You chose these yourself, so they stay: {parts}.", parts=names)]
+        changes = name_hand_changes(project, project.fixed_parts, (project.configuration or NO_HARDWARE).parts())
+        if changes is not None:
+            sentences.append(tr("Reset discards your changes by hand: {changes}.", changes=changes))
+        self.text.setText(" ".join(sentences))
         self.setVisible(bool(kinds))
 
     def _on_release(self) -> None:
         project = self._session.project
-        self._session.apply_change(release_parts(project, project.fixed_parts), Text("Reset"))
+        self._session.apply_change(reset_parts(project, project.fixed_parts), Text("Reset"))

@@ -12,13 +12,15 @@ from PySide6.QtWidgets import QStyle, QStyledItemDelegate, QStyleOptionComboBox,
 from wizard.ui import theme
 from wizard.ui.runtime.exception_guard import guard_exceptions
 from wizard.ui.text.i18n import escape_tooltip
-from wizard.ui.widgets.base import ComboBox
+from wizard.ui.widgets.base import ComboBox, create_label
 
 _PRICE_ROLE: Final = Qt.ItemDataRole.UserRole + 1
 _RIGHT: Final = Qt.AlignmentFlag.AlignRight | Qt.AlignmentFlag.AlignVCenter
 _PADDING: Final = 8
 _MIN_PRICE_WIDTH: Final = 130
 """Room for a price that is still being calculated, since an open list cannot grow."""
+_HINT_WIDTH: Final = 440
+_HINT_LINES: Final = 4
 _MOVING_KEYS: Final = (
     Qt.Key.Key_Up,
     Qt.Key.Key_Down,
@@ -64,6 +66,8 @@ class PricedList(ComboBox):
     chosen = Signal(object)
     amount = ""
     """Shown on the right while the list is closed."""
+    shows_hints = False
+    """Whether the open list has room below its entries for the hint of the highlighted one."""
 
     def __init__(self, name: str) -> None:
         super().__init__()
@@ -72,6 +76,34 @@ class PricedList(ComboBox):
         self._value: str | None = None
         self.setItemDelegate(_PricePainter(self))
         self.activated.connect(self._on_activated)
+        self.hint_label = create_label("", "quiet", wrap=True)
+        self.hint_label.setAlignment(Qt.AlignmentFlag.AlignTop)
+        self.hint_label.setMargin(_PADDING)
+        self.hint_label.hide()
+        popup_layout = self.view().window().layout()
+        assert popup_layout is not None
+        popup_layout.addWidget(self.hint_label)
+        self.highlighted.connect(self._show_hint)
+
+    @guard_exceptions
+    def showPopup(self) -> None:
+        """Open the list. The room for a hint is reserved, so that no entry moves when its price arrives."""
+        self.hint_label.hide()
+        super().showPopup()
+        if not self.shows_hints:
+            return
+        popup = self.view().window()
+        height = _HINT_LINES * self.hint_label.fontMetrics().lineSpacing() + 2 * _PADDING
+        self.hint_label.setFixedHeight(height)
+        area = popup.geometry()
+        area.setSize(QSize(max(area.width(), _HINT_WIDTH), area.height() + height))
+        area.moveRight(min(area.right(), self.screen().availableGeometry().right()))
+        popup.setGeometry(area)
+        self.hint_label.show()
+        self._show_hint(self.currentIndex())
+
+    def _show_hint(self, row: int) -> None:
+        self.hint_label.setText(self.entries[row].hint if 0 <= row < len(self.entries) else "")
 
     def show_entries(self, entries: Sequence[PricedEntry], value: str | None) -> None:
         """Show the entries with one as the choice. An open list keeps its highlighted row."""
@@ -89,7 +121,8 @@ class PricedList(ComboBox):
             item.setEnabled(entry.is_enabled)
             item.setData(entry.price, _PRICE_ROLE)
             item.setToolTip(escape_tooltip(entry.hint))
-            item.setAccessibleText(", ".join(filter(None, (entry.title, entry.price))))
+            item.setAccessibleText(", ".join(filter(None, (entry.title, entry.price, entry.hint))))
+        self._show_hint(self.view().currentIndex().row())
         if has_other_values or not self.view().isVisible():
             self._show_choice()
 
