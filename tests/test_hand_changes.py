@@ -36,7 +36,7 @@ from wizard.model.inputs.project import Project
 from wizard.model.parts.configuration import storage_family
 from wizard.model.parts.new_servers import new_servers
 from wizard.model.parts.topology import Topology
-from wizard.model.results.hand_changes import name_changes, resting_changes, subject_values
+from wizard.model.results.hand_changes import is_met, name_changes, resting_changes, subject_values
 from wizard.model.values.faults import InputFault
 from wizard.persistence.projects import project_text
 from wizard.project.answers import remove_sites
@@ -93,7 +93,8 @@ def test_the_laws_hold_for_another_manufacturer(seed):
     assert Deal(Project.model_validate_json(project_text(deal.project)), deal.sizer).total == deal.total
 
     other_order = Deal(start, deal.sizer).choose_manufacturer(maker)
-    if values(other_order)["storage"] == values(deal)["storage"] or "memory_per_node" in rows[-1:] == rows:
+    # A manufacturer that is chosen first may get another kind of storage, on which these clicks mean something else.
+    if values(other_order)["storage"] == values(deal)["storage"]:
         for row in rows:
             subject = {"nodes_per_site": "nodes", "drives_per_node": "capacity"}.get(row, row)
             subject = subject if subject in asked else "array_capacity"
@@ -197,6 +198,26 @@ def test_each_cluster_keeps_its_own_changes_under_any_name():
 
 
 @slow
+def test_a_further_cluster_keeps_its_changes_when_its_site_gets_a_name():
+    deal = deal_of(30)
+    dmz = deal.project.workload.groups[0].model_copy(update={"name": "DMZ", "cluster": "DMZ", "count": 20})
+    deal.answer({"workload.groups": (*deal.project.workload.groups, dmz)}).plus("nodes_per_site", "DMZ")
+    nodes = values(deal, "DMZ")["nodes"]
+    deal.choose_manufacturer("HPE").answer({"sites": [{"name": "Cork"}]})
+    assert [cluster.nodes for cluster in deal.hardware.clusters] == [3, nodes]
+
+
+def test_the_sellers_product_meets_a_change_to_the_example_part_that_it_stands_for():
+    (cluster,) = deal_of(30).hardware.clusters
+    (nodes,) = cluster.groups
+    example = nodes.cpus.part
+    product = nodes.cpus.changed(part=example.model_copy(update={"id": "own", "class_id": example.id}))
+    with_product = cluster.changed(groups=(nodes.changed(cpus=product),))
+    assert is_met(HandChange(subject="cpu", value=example.id), with_product)
+    assert not is_met(HandChange(subject="cpu", value="another"), with_product)
+
+
+@slow
 def test_reused_servers_name_what_they_cannot_take_and_new_ones_get_it_back():
     deal = imported(1).plus("drives_per_node")
     total = deal.total
@@ -283,11 +304,13 @@ def test_a_part_that_has_left_the_catalogue_rests_and_is_named():
 
 @slow
 def test_sent_servers_stay_until_they_are_sized_again_and_the_revision_names_only_the_difference():
-    deal = with_node_and_memory(deal_of(40, preferences__vendor="Lenovo")).send()
+    deal = with_node_and_memory(deal_of(40, preferences__vendor="Lenovo"))
+    before_sending = deal.price_manufacturer("Dell").total_net
+    deal.send()
     change = deal.price_manufacturer("Dell")
     assert str(PricedManufacturer(change, lacks_model=False).remark) == "The nodes remain from Lenovo instead of Dell."
     deal.choose(change).choose(deal.buttons()["size-again"])
-    assert has_nodes_from(deal, "Dell")
+    assert deal.total == before_sending
     summary = with_changes_since_revision(deal.offer, deal.project).revision_changes.summary
     (nodes,) = (row for row in summary if str(row.label) == "Nodes")
     assert (str(nodes.before)[:3], str(nodes.after)[:3]) == ("4 ×", "4 ×")

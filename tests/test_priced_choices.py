@@ -88,7 +88,8 @@ def check_side_changes(words, before, after):
 def check_hand_changes(deal, change, after):
     """Each change by hand is in the new design, or the choice has named it."""
     words = str(change.describe_side_changes())
-    for lacking in resting_changes(deal.project, after.configuration):
+    with_earlier_changes = change.project.model_copy(update={"hand_changes": deal.project.hand_changes})
+    for lacking in resting_changes(with_earlier_changes, after.configuration):
         assert str(name_changes([lacking], deal.hardware.parts()) or "") in words, change.title
 
 

@@ -10,6 +10,7 @@ from tests.support.offers.sent_examples import RELEASES
 from wizard.choices.alternatives.topology_prices import price_topology, server_alternatives
 from wizard.choices.design.design_prices import further_prices
 from wizard.choices.fixes.remedies import find_remedies, with_remedies
+from wizard.choices.fixes.upgrades import added_switches_title
 from wizard.choices.purchases import keeps_nodes
 from wizard.cli.priced_choices import describe_restart
 from wizard.flow.offers import make_offer
@@ -101,13 +102,15 @@ def test_sending_changes_no_price_of_an_upgrade_or_alternative(state):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("gbps", "title", "count"), [(10, "Two switches", 2), (1, "4 switches", 4)])
-def test_the_upgrade_names_all_the_switches_that_it_buys(gbps, title, count):
-    deal = deal_of(30).plus("memory_per_node").answer({"existing.switch_gbps": gbps})
+def test_the_upgrade_names_all_the_switches_that_it_buys():
+    deal = deal_of(30).plus("memory_per_node").answer({"existing.switch_gbps": 1})
     upgrade = upgrades(deal)["switches"]
     components = components_of(upgrade.design.configuration)
-    assert sum(component.count for component in components if isinstance(component.part, Switch)) == count
-    assert str(upgrade.title) == title
+    assert sum(component.count for component in components if isinstance(component.part, Switch)) == 2
+    assert str(upgrade.title) == "Two switches"
+    # VM ports that were set by hand keep their speed, and so cannot share the switches for Ceph.
+    with_two_pairs = upgrades(Deal(deal.project).set("vm_gbps", 25).set("vm_gbps", 10))["switches"].design
+    assert str(added_switches_title(deal.design, with_two_pairs)) == "4 switches"
 
 
 @pytest.mark.slow

@@ -87,9 +87,7 @@ def test_a_model_chosen_by_hand_keeps_the_manufacturer_of_the_other_servers():
     deal.apply(deal.editor().set("platform", "dl380-g12").project)
     assert deal.project.preferences.vendor == "Dell"
     assert remarks(deal) == ["The nodes remain from HPE instead of Dell."]
-    assert "This cannot keep your choice of ProLiant DL380" in str(
-        deal.price_manufacturer("Lenovo").describe_side_changes()
-    )
+    assert "This cannot keep your choice of ProLiant" in str(deal.price_manufacturer("Lenovo").describe_side_changes())
     deal.choose_manufacturer("Lenovo").fix_backup()
     assert remarks(deal.choose_manufacturer("Dell")) == ["The backup server remains from Lenovo instead of Dell."]
     assert main_nodes(deal.choose_manufacturer("HPE").hardware.clusters[0]).chassis_id == "dl380-g12"

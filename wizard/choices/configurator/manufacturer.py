@@ -148,7 +148,9 @@ def _with_other_servers_released(maker: str, assessment: Assessment, catalogue: 
     prices = tuple(price for price in project.offer.server_prices if price.model not in models)
     unpriced = with_answer(with_manufacturer(project, maker, catalogue), "offer.server_prices", prices or None)
     kept = with_kept_hardware(unpriced, hardware, budget_trade_offs_of(assessment.chosen))
-    return release_parts(kept, map(_part_of, others))
+    # What the search has only chosen to suit those servers is searched again with them.
+    searched = (part for part in parts_of(hardware) if assessment.part_states.get(part.name) == "automatic")
+    return release_parts(kept, (*map(_part_of, others), *searched))
 
 
 def price_any_manufacturer(pricer: ChangePricer, catalogue: Catalogue) -> PricedChange | None:

@@ -43,7 +43,8 @@ def design_notices(
     ways_back = [prices.way_back] if prices.way_back else []
     if changed_price is not None and has_lost_prices:
         yield DesignNotice(Level.ADVICE, changed_price, ways_back, is_unfolded=True)
-    yield from (DesignNotice(Level.ADVICE, note, is_unfolded=True) for note in assessment.seller_notes)
+    if assessment.unused_server is not None:
+        yield DesignNotice(Level.ADVICE, assessment.unused_server, is_unfolded=True)
     missed = design.missed_requirements if design else ()
     ways_out = [prices.way_out] if prices.way_out else []
     worded = [finding.text for finding in findings]
@@ -67,13 +68,17 @@ def design_notices(
         return
     other_design = redesign or prices.suggestion
     if other_design is not None and fit is None:
-        yield DesignNotice(Level.ADVICE, other_design.details, [other_design])
+        # Fixed servers follow no answer, so nothing else shows that they have become too large.
+        is_fixed = redesign is not None and "fixed" in assessment.part_states.values()
+        yield DesignNotice(Level.ADVICE, other_design.details, [other_design], is_unfolded=is_fixed)
     if changed_price is not None and not has_lost_prices:
         yield DesignNotice(Level.ADVICE, changed_price, ways_back)
-    yield from _further_advice(design, prices)
+    yield from _further_advice(design, prices, assessment.resting_changes)
 
 
-def _further_advice(design: Design, prices: FurtherPrices) -> Iterator[DesignNotice]:
+def _further_advice(design: Design, prices: FurtherPrices, resting_changes: Text | None) -> Iterator[DesignNotice]:
+    if resting_changes is not None:
+        yield DesignNotice(Level.ADVICE, resting_changes)
     for fix in prices.fixes:
         if fix.key == "disk" and all(finding.level is Level.ADVICE for finding in fix.mends):
             yield DesignNotice(Level.ADVICE, fix.mends[0].text, [fix])

@@ -196,7 +196,9 @@ def _buildable(edit: ClusterEdit, pin: str, change: Callable[[], ClusterEdit]) -
 def chosen_values(edit: ClusterEdit) -> ChosenValues:
     """Return the values of a cluster's rows that the user has changed by hand."""
     main = cluster_key(edit.project.answers.main_site.name)
-    values: dict[str, Any] = {}
+    # The hardware itself marks the port speeds that were set, also in a file without a record.
+    speeds = {"vm_gbps": edit.cluster.chosen_vm_gbps, "storage_gbps": edit.cluster.chosen_storage_gbps}
+    values: dict[str, Any] = {row: gbps for row, gbps in speeds.items() if gbps is not None}
     raised = set()
     for change in edit.project.hand_changes:
         is_own = change.part(main).cluster == (edit.cluster.key or main)

@@ -9,7 +9,7 @@ from pydantic import Field, StrictInt, model_validator
 
 from wizard.model.inputs.design_parts import DesignPart, part_of_pin
 from wizard.model.inputs.pins import Pins
-from wizard.model.parts.topology import cluster_key
+from wizard.model.parts.topology import UNNAMED_CLUSTER, cluster_key
 from wizard.model.values.faults import InputFault
 from wizard.model.values.input_model import InputModel, Name
 from wizard.model.values.text import Text
@@ -54,7 +54,7 @@ class HandChange(InputModel):
     sized: StrictInt | Name | None = Field(default=None, exclude_if=not_)
     """The value before the first change. Unset if the change was taken from fixed hardware that had no record."""
     site: Name | None = Field(default=None, exclude_if=not_)
-    """The site of the cluster. Unset for the main cluster."""
+    """The site of the cluster. Unset for the main site, whatever it is called."""
     cluster: Name | None = Field(default=None, exclude_if=not_)
     """The name of a further cluster at its site."""
 
@@ -79,8 +79,8 @@ class HandChange(InputModel):
 
     def part(self, main_cluster: str) -> DesignPart:
         """Return the part of the design that was changed, with its cluster named."""
-        is_main = self.site is None and self.cluster is None
-        return part_of_pin(self.subject, main_cluster if is_main else cluster_key(self.site or "", self.cluster))
+        main_site = "" if main_cluster == UNNAMED_CLUSTER else main_cluster
+        return part_of_pin(self.subject, cluster_key(self.site or main_site, self.cluster))
 
 
 HandChanges = Annotated[tuple[HandChange, ...], Field(max_length=20_000)]

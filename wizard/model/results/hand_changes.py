@@ -11,7 +11,8 @@ from wizard.model.inputs.project import Project
 from wizard.model.labels.names import join_texts, join_with_and
 from wizard.model.labels.pin_table import PinnedHardware, data_pools, describe_pin, main_nodes, pin_values
 from wizard.model.parts.catalogue import Part
-from wizard.model.parts.configuration import ClusterConfiguration, Configuration, storage_family
+from wizard.model.parts.configuration import ClusterConfiguration, Configuration, components_of, storage_family
+from wizard.model.parts.node_group import is_quoted
 from wizard.model.parts.topology import Topology
 from wizard.model.results.design import Design
 from wizard.model.values.text import Text
@@ -58,26 +59,27 @@ def uses_existing_equipment(cluster: ClusterConfiguration) -> bool:
     return cluster.array is None or cluster.array.chassis.owned
 
 
-def is_met(change: HandChange, cluster: ClusterConfiguration | None) -> bool:
+def is_met(change: HandChange, cluster: ClusterConfiguration) -> bool:
     """Return whether a cluster has what a change asks for."""
     if change.is_taken_back:
         return True
-    value = None if cluster is None else subject_values(cluster).get(change.subject)
+    value = subject_values(cluster).get(change.subject)
     if value is None:
         return False
     if change.subject == "storage":
         return storage_family(value) == storage_family(Topology(str(change.value)))
     if change.subject not in AMOUNTS:
-        return bool(value == change.value)
+        # The seller's product takes the place of the example part that it stands for.
+        classes = (component.part.class_id for component in components_of(cluster) if component.part.id == value)
+        return value == change.value or change.value in classes
     return bool(value <= change.value if change.is_maximum else value >= change.value)
 
 
 def change_of(cluster: ClusterConfiguration, project: Project, subject: Subject, sized: Any = None) -> HandChange:
     """Return the change that asks for a value of this cluster."""
     value = subject_values(cluster)[subject]
-    if cluster.key in (None, project.main_cluster):
-        return HandChange(subject=subject, value=value, sized=sized)
-    return HandChange(subject=subject, value=value, sized=sized, site=cluster.site or None, cluster=cluster.name)
+    site = None if cluster.site in ("", project.main_site) else cluster.site
+    return HandChange(subject=subject, value=value, sized=sized, site=site, cluster=cluster.name)
 
 
 def changes_for_unrecorded(project: Project, parts: Iterable[DesignPart]) -> Iterator[HandChange]:
@@ -102,13 +104,15 @@ def all_hand_changes(project: Project) -> tuple[HandChange, ...]:
 
 
 def resting_changes(project: Project, hardware: Configuration) -> list[HandChange]:
-    """Return the changes that some hardware does not have."""
+    """Return the changes that the clusters of some hardware lack. A supplier's quote has superseded them."""
     main = project.main_cluster
-    return [
-        change
-        for change in project.hand_changes
-        if not is_met(change, hardware.cluster_at(change.part(main).cluster or main))
-    ]
+    clusters = {cluster.key or main: cluster for cluster in hardware.clusters}
+    resting = []
+    for change in project.hand_changes:
+        cluster = clusters.get(change.part(main).cluster or main)
+        if cluster is not None and not is_quoted(main_nodes(cluster)) and not is_met(change, cluster):
+            resting.append(change)
+    return resting
 
 
 def name_changes(changes: Iterable[HandChange], parts: Mapping[str, Part]) -> Text | None:
