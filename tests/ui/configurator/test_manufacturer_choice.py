@@ -5,6 +5,7 @@ from decimal import Decimal
 import pytest
 from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest
+from PySide6.QtWidgets import QPushButton
 
 from tests.support.days import DAY
 from tests.support.deals import deal_of
@@ -123,3 +124,17 @@ def test_the_self_assessment_falls_back_to_any_manufacturer(person):
     assert session.project.preferences.vendor is None
     assert session.assessed_project is session.project
     assert session.assessment.chosen is not None
+
+
+def test_the_list_and_reset_name_the_changes_by_hand_that_they_do_not_keep(person):
+    choice = open_design(person, deal_of(30).set("platform", "dl380-g12").plus("nodes_per_site").project)
+    reset = person.window.findChild(QPushButton, "release-part-servers")
+    assert "and 4 nodes." in reset.accessibleDescription().replace("\xa0", " ")
+    open_list(choice)
+    QTest.keyClick(choice.list.view(), Qt.Key.Key_Down)
+    assert choice.list.hint_label.isVisible()
+    assert choice.list.hint_label.text().startswith("This cannot keep your choice of ProLiant")
+    pick(person, choice, "Dell")
+    (nodes,) = person.session.assessment.chosen.configuration.clusters[0].groups
+    assert nodes.count == 4
+    assert nodes.chassis.part.is_made_by("Dell")

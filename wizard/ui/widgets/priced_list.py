@@ -42,6 +42,8 @@ class PricedEntry(NamedTuple):
 
 
 class _PricePainter(QStyledItemDelegate):
+    min_width = 0
+
     @guard_exceptions
     def paint(
         self, painter: QPainter, option: QStyleOptionViewItem, index: QModelIndex | QPersistentModelIndex
@@ -57,7 +59,8 @@ class _PricePainter(QStyledItemDelegate):
     def sizeHint(self, option: QStyleOptionViewItem, index: QModelIndex | QPersistentModelIndex) -> QSize:
         style_option: Any = option
         width = style_option.fontMetrics.horizontalAdvance(index.data(_PRICE_ROLE) or "")
-        return super().sizeHint(option, index) + QSize(max(width + _PADDING, _MIN_PRICE_WIDTH), 0)
+        size = super().sizeHint(option, index) + QSize(max(width + _PADDING, _MIN_PRICE_WIDTH), 0)
+        return size.expandedTo(QSize(self.min_width, 0))
 
 
 class PricedList(ComboBox):
@@ -74,32 +77,26 @@ class PricedList(ComboBox):
         self.setObjectName(name)
         self.entries: Sequence[PricedEntry] = ()
         self._value: str | None = None
-        self.setItemDelegate(_PricePainter(self))
+        self._painter = _PricePainter(self)
+        self.setItemDelegate(self._painter)
         self.activated.connect(self._on_activated)
         self.hint_label = create_label("", "quiet", wrap=True)
-        self.hint_label.setAlignment(Qt.AlignmentFlag.AlignTop)
+        self.hint_label.setAlignment(Qt.AlignmentFlag.AlignVCenter)
         self.hint_label.setMargin(_PADDING)
-        self.hint_label.hide()
-        popup_layout = self.view().window().layout()
-        assert popup_layout is not None
-        popup_layout.addWidget(self.hint_label)
+        self.hint_label.setParent(self.view())
         self.highlighted.connect(self._show_hint)
 
     @guard_exceptions
     def showPopup(self) -> None:
         """Open the list. The room for a hint is reserved, so that no entry moves when its price arrives."""
-        self.hint_label.hide()
+        view = self.view()
+        entries_height = sum(view.sizeHintForRow(row) for row in range(self.count()))
+        hint_height = _HINT_LINES * self.hint_label.fontMetrics().lineSpacing() + 2 * _PADDING
+        self._painter.min_width = _HINT_WIDTH if self.shows_hints else 0
+        view.setMinimumHeight(entries_height + hint_height if self.shows_hints else 0)
         super().showPopup()
-        if not self.shows_hints:
-            return
-        popup = self.view().window()
-        height = _HINT_LINES * self.hint_label.fontMetrics().lineSpacing() + 2 * _PADDING
-        self.hint_label.setFixedHeight(height)
-        area = popup.geometry()
-        area.setSize(QSize(max(area.width(), _HINT_WIDTH), area.height() + height))
-        area.moveRight(min(area.right(), self.screen().availableGeometry().right()))
-        popup.setGeometry(area)
-        self.hint_label.show()
+        self.hint_label.setGeometry(0, view.height() - hint_height, view.width(), hint_height)
+        self.hint_label.setVisible(self.shows_hints)
         self._show_hint(self.currentIndex())
 
     def _show_hint(self, row: int) -> None:
