@@ -70,7 +70,7 @@ def is_met(change: HandChange, cluster: ClusterConfiguration) -> bool:
         return storage_family(value) == storage_family(Topology(str(change.value)))
     if change.subject not in AMOUNTS:
         # The seller's product takes the place of the example part that it stands for.
-        classes = (component.part.class_id for component in components_of(cluster) if component.part.id == value)
+        classes = {component.part.class_id for component in components_of(cluster) if component.part.id == value}
         return value == change.value or change.value in classes
     return bool(value <= change.value if change.is_maximum else value >= change.value)
 
