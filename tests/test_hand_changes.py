@@ -263,6 +263,7 @@ def test_an_option_has_its_own_changes():
 def test_a_change_that_is_taken_back_asks_for_nothing():
     deal = with_node_and_memory(deal_of(30)).set("nodes_per_site", 3).answer({"workload.groups.0.count": 120})
     assert values(deal.choose_manufacturer("HPE"))["nodes"] > 3
+    assert deal.assessment.resting_changes is None
 
 
 @slow
