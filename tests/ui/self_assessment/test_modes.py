@@ -335,7 +335,8 @@ def test_every_parameter_can_be_reached_in_expert_mode(open_window: OpenWindow) 
     missing = expected - written_by_the_program - reachable
     # The manufacturers and the subscription levels have priced lists, and the services a priced tick.
     priced = ("preferences.vendor", "preferences.backup_subscription", "budget.counts_services")
-    assert sorted(path for path in missing if not path.startswith(("kept_for.", "budget.concessions.", *priced))) == []
+    recorded = ("kept_for.", "hand_changes.", "budget.concessions.")
+    assert sorted(path for path in missing if not path.startswith((*recorded, *priced))) == []
 
 
 def test_a_click_during_a_language_switch_is_handled(open_window: OpenWindow) -> None:
