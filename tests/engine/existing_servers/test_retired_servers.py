@@ -40,3 +40,12 @@ def test_a_chosen_topology_comes_first():
 def test_no_storage_is_bought_while_all_servers_or_their_storage_system_stay(retired, datastores):
     cluster = cluster_after_retiring(retired, existing__datastores=datastores)
     assert (storage_family(cluster.topology), cluster.array) == ("external", None)
+
+
+def test_new_nodes_beside_unknown_ports_get_the_vm_network_of_a_new_design():
+    def vm_speeds(cluster):
+        links = (link for group in cluster.groups if not group.owned for link in group.connections_to("production"))
+        return {link.gbps for link in links}
+
+    answers = {"workload__groups__0__count": 40}
+    assert vm_speeds(cluster_after_retiring(2, **answers)) == vm_speeds(deal_of(40).hardware.clusters[0]) == {10}

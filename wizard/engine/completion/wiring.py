@@ -16,6 +16,7 @@ from wizard.engine.network.card_selection import card_links, connection_for
 from wizard.engine.network.installed_networks import NODE_STORAGE_NETWORKS, POINT_TO_POINT, min_storage_gbps
 from wizard.engine.network.switch_selection import CustomerPorts, SwitchPlanner, stack_request
 from wizard.engine.requirements.context import Context
+from wizard.engine.requirements.design_standard import enforced_limits
 from wizard.engine.violations.network import lacks_fast_switches, missing_ports
 from wizard.model.parts.catalogue import Catalogue, Platform
 from wizard.model.parts.configuration import ClusterConfiguration, SwitchSet
@@ -132,8 +133,8 @@ def choose_port_class(
         if fits and "pcie" in card.slots and (cable := cheapest_cable(kind, catalogue)) is not None:
             cents = ceil_div(need.links, card.ports.count) * card.cents + need.links * cable.cents
             prices[kind] = min(cents, prices.get(kind, cents))
-    existing_gbps = _existing_server_gbps(need, cluster)
-    kinds = sorted(prices, key=lambda kind: (kind.gbps < existing_gbps, prices[kind]))
+    preferred_gbps = max(_existing_server_gbps(need, cluster), _standard_gbps(need, groups, context))
+    kinds = sorted(prices, key=lambda kind: (kind.gbps < preferred_gbps, prices[kind]))
     if _needs_switches(cluster, need, context):
         planner = SwitchPlanner(catalogue, context.rules)
         kinds = [
@@ -165,6 +166,15 @@ def _existing_server_gbps(need: NetworkNeed, cluster: ResolvedCluster) -> int:
             if network.name == need.name:
                 speeds += [link.gbps for link in links]
     return min(speeds, default=0)
+
+
+def _standard_gbps(need: NetworkNeed, groups: Sequence[NodeGroup], context: Context) -> int:
+    """Return the standard's speed for the VM network beside servers whose ports and switches are unknown; else 0."""
+    servers = [group.server for group in groups if group.server is not None]
+    is_unknown = context.answers.switch_gbps_stated is None and not any(server.ports for server in servers)
+    if need.name != "production" or not servers or not is_unknown:
+        return 0
+    return enforced_limits(context.answers, context.rules).vm_gbps
 
 
 def _matching_speed(need: NetworkNeed, groups: Sequence[NodeGroup], rules: Rulebook) -> int:
