@@ -15,6 +15,7 @@ from dataclasses import replace
 import pytest
 from pydantic import ValidationError
 
+from tests.support.changing_prices import sizer_of, with_prices
 from tests.support.days import DAY
 from tests.support.deals import SIZER, Deal, deal_of, deal_with_replicating_branches, own_price_sizer
 from tests.support.estates import example_estate, inventory_of
@@ -38,6 +39,7 @@ from wizard.model.parts.new_servers import new_servers
 from wizard.model.parts.topology import Topology
 from wizard.model.results.hand_changes import is_met, name_changes, resting_changes, subject_values
 from wizard.model.values.faults import InputFault
+from wizard.model.values.units import GIB
 from wizard.persistence.projects import project_text
 from wizard.project.answers import remove_sites
 from wizard.project.stored_names import rename_stored_hardware
@@ -324,3 +326,39 @@ def test_sent_servers_stay_until_they_are_sized_again_and_the_revision_names_onl
 def test_a_file_with_an_impossible_change_is_refused(subject, value):
     with pytest.raises((ValidationError, InputFault)):
         HandChange(subject=subject, value=value)
+
+
+def with_old_servers(guests):
+    servers = [{"count": 4, "sockets": 2, "cores": 32, "memory": "256 GiB"}]
+    return deal_of(guests, existing__servers=servers, existing__hypervisor="vmware")
+
+
+def choose_way(deal, way):
+    return deal.apply(way_change(reusable_clusters(deal.project)[0], way).apply(deal.project))
+
+
+@slow
+def test_servers_stay_for_other_vms_after_a_choice_and_its_reverse():
+    deal = with_node_and_memory(with_old_servers(60))
+    nodes = deal.hardware.clusters[0].groups
+    choose_way(choose_way(deal, "keep"), "new")
+    assert deal.answer({"workload.groups.0.count": 20}).hardware.clusters[0].groups == nodes
+
+
+@slow
+def test_keeping_servers_says_that_they_lack_the_changes():
+    deal = with_old_servers(60).answer({"existing.retire": 2}).plus("memory_per_node")
+    priced = deal.pricer.price(way_change(reusable_clusters(deal.project)[0], "keep"))
+    assert "The customer’s servers may have less than your choice of" in str(priced.effect_on_hand_changes)
+
+
+@slow
+def test_much_memory_gets_the_server_that_needs_no_far_dearer_modules():
+    memory = HandChange(subject="memory_per_node", value=1024 * GIB, sized=512 * GIB)
+    project = deal_of(70).project.model_copy(update={"hand_changes": (memory,)})
+    dear = {"ram-rdimm-96": 200, "ram-rdimm-128": 200}
+    sizer = sizer_of(with_prices(SIZER.catalogue, dear))
+    unguarded = replace(sizer, rulebook=sizer.rulebook.with_changes({"kept.hand_surcharge": 1}))
+    deal = Deal(project, sizer)
+    assert values(deal)["memory_per_node"] == 1024 * GIB
+    assert deal.total < Deal(project, unguarded).total

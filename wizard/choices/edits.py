@@ -23,6 +23,7 @@ from wizard.project.answers import with_hardware_at_named_site
 from wizard.project.branch_standby import with_branch_defaults
 from wizard.project.default_names import with_translated_default_names
 from wizard.project.planning_rules import project_rules
+from wizard.project.stored_hardware import budget_trade_offs_of, offered_hardware, with_kept_hardware
 from wizard.project.trade_offs import changes_scope, holds_trade_offs, lacks_trade_offs, with_shown_trade_offs
 
 
@@ -63,13 +64,27 @@ def complete_edit(before: Project, edited: Project, shown: ShownProject, start: 
 
         edited = with_changed_cells_settled(edited)
     if start is not None:
-        edited = _keeping_trade_offs(before, edited, start)
+        edited = _keeping_changed_servers(before, _keeping_trade_offs(before, edited, start), start)
     elif edited.budget.concessions is not None and (changes_scope(before, edited) or not holds_trade_offs(edited)):
         edited = edited.with_trade_offs(None)
     is_commercial = edited.offer != before.offer or has_shares(edited)
     if is_commercial and shown.assessment is not None:
         edited = after_commercial_edit(edited, shown.project, shown.assessment)
     return edited
+
+
+def _keeping_changed_servers(before: Project, edited: Project, start: ShownProject) -> Project:
+    """Fix the servers that have changes by hand again when the VMs change, as they were before a choice."""
+    design = None if start.assessment is None else start.assessment.chosen
+    if design is None or not before.hand_changes or workload_totals(edited) == workload_totals(before):
+        return edited
+    if edited.model_copy(update={"workload": before.workload, "budget": before.budget}) != before:
+        return edited
+    released = [part for part in before.chosen_parts - before.fixed_parts if part.kind == "servers"]
+    if not released or before.configuration != start.project.configuration:
+        return edited
+    kept = with_kept_hardware(start.project, offered_hardware(design), budget_trade_offs_of(design), released)
+    return edited.model_copy(update={name: getattr(kept, name) for name in ("configuration", "automatic", "kept_for")})
 
 
 def _keeping_trade_offs(before: Project, edited: Project, start: ShownProject) -> Project:

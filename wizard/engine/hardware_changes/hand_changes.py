@@ -9,7 +9,7 @@ from itertools import chain
 from wizard.checkpoint import checkpoint
 from wizard.engine.hardware_changes.change import changeable_pins, changed_cluster, larger_clusters, stepped_cluster
 from wizard.engine.hardware_changes.cluster_edit import ClusterEdit
-from wizard.engine.hardware_changes.topology import searched_cluster, with_searched_cluster
+from wizard.engine.hardware_changes.topology import cluster_cents, searched_cluster, with_searched_cluster
 from wizard.engine.violations.cluster import violations
 from wizard.model.inputs.hand_changes import HandChange
 from wizard.model.inputs.pins import CLUSTER_PINS, NODE_PINS
@@ -32,6 +32,21 @@ def with_hand_changes(edit: ClusterEdit, changes: Sequence[HandChange]) -> Clust
     changes
         Its changes, in the order in which the user made them.
     """
+    repeated = _repeated(edit, changes)
+    met = [change for change in changes if is_met(change, repeated.cluster)]
+    memory = next((change for change in met if change.subject == "memory_per_node"), None)
+    if memory is None or is_met(memory, edit.cluster):
+        return repeated
+    # The search's server may reach that memory only with far dearer modules, which another model does not need.
+    for searched in _searched(edit, repeated.cluster.topology, memory_per_node=memory.value):
+        other = _repeated(searched, changes)
+        limit = cluster_cents(other) * (1 + edit.context.rules("kept.hand_surcharge"))
+        if cluster_cents(repeated) > limit and all(is_met(change, other.cluster) for change in met):
+            return other
+    return repeated
+
+
+def _repeated(edit: ClusterEdit, changes: Sequence[HandChange]) -> ClusterEdit:
     for change in changes:
         if change.subject == "storage":
             edit = _with_kind_of_storage(edit, change)

@@ -25,6 +25,8 @@ _SIZE_OF_SERVERS: Final[tuple[Subject, ...]] = (
     "capacity",
     "array_capacity",
 )
+_OF_EACH_NODE: Final = ("cores", "memory_per_node", "capacity")
+"""Beside the customer's servers, only the new nodes get these."""
 _PHRASES: Final = {
     "nodes": Text("{value:node|nodes}"),
     "cores": Text("{value:core|cores} per node"),
@@ -178,4 +180,8 @@ def describe_effect_on_changes(before: SizedProject, after: SizedProject) -> Tex
         sentences.append(Text("These minimums stay as your changes by hand: {changes}.", changes=names))
     if (names := name_changes((change for change in resting if change not in rested), parts)) is not None:
         sentences.append(Text("This cannot keep your choice of {changes}.", changes=names))
+    keeps_servers_now = after.design.configuration.has_owned_nodes and not before.design.configuration.has_owned_nodes
+    applied = (change for change in after.project.hand_changes if change.subject in _OF_EACH_NODE)
+    if keeps_servers_now and (names := name_changes((change for change in applied if change not in resting), parts)):
+        sentences.append(Text("The customer’s servers may have less than your choice of {changes}.", changes=names))
     return join_texts(filter(None, sentences), " ") if any(sentences) else None
