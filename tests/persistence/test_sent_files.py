@@ -149,6 +149,8 @@ def test_full_disk_leaves_no_partial_files(path: Path, tmp_path: Path, place: st
 
 @pytest.mark.slow
 @pytest.mark.posix
+# The child only writes files, and needs no lock of the test runner's threads.
+@pytest.mark.filterwarnings("ignore:This process .* is multi-threaded:DeprecationWarning")
 def test_interrupted_send_is_completed_or_rolled_back_on_next_start(tmp_path: Path) -> None:
     """Kill the process at each file system call in turn."""
     outcomes = set()

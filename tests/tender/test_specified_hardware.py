@@ -185,7 +185,7 @@ def test_zero_vms_are_stated_only_for_an_answer_that_cites_them(tmp_path: Path) 
 def test_the_workbook_states_no_demand_without_vms(tmp_path: Path) -> None:
     path = tmp_path / "project.rackwright"
     write_project(with_answer(SPECIFIED, "workload.growth_percent_per_year", 10), path)
-    main(["quote", str(path), "--out", str(tmp_path), "--formats", "xlsx"])
+    main(["quote", str(path), "--out", str(tmp_path), "--formats", "xlsx", "--document", "complete"])
     (workbook,) = tmp_path.glob("*.xlsx")
     labels = " ".join(str(row[0]) for sheet in load_workbook(workbook) for row in sheet.values)
     assert "Usable: the capacity offered" in labels

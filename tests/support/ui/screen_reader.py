@@ -12,7 +12,7 @@ import subprocess
 import sys
 import time
 from collections.abc import Callable, Iterator
-from typing import Any
+from typing import Any, TypeVar
 
 import gi
 
@@ -28,6 +28,7 @@ _LEAF_ROLES = {_BUTTON, Atspi.Role.LABEL, Atspi.Role.TEXT, Atspi.Role.COMBO_BOX}
 """Roles whose children are not searched."""
 _CELL_ROLES = {Atspi.Role.TABLE_CELL}
 _MENU_ITEM_ROLES = {Atspi.Role.MENU_ITEM, Atspi.Role.CHECK_MENU_ITEM, Atspi.Role.RADIO_MENU_ITEM}
+_Result = TypeVar("_Found")
 _processes: list[subprocess.Popen[bytes]] = []
 
 
@@ -79,7 +80,7 @@ class ScreenReader:
         )
 
 
-def poll_until[Result](probe: Callable[[], Result | None], description: str) -> Result:
+def poll_until(probe: Callable[[], _Result | None], description: str) -> _Result:
     """Process events until ``probe`` returns a truthy value, and return that value."""
     deadline = time.monotonic() + _TIMEOUT_SECONDS
     loop = GLib.MainContext.default()

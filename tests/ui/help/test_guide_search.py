@@ -38,7 +38,7 @@ def manual(code):
         ("en", "CPUs", "Cores and memory"),
         ("en", "TCO", "Business case"),
         ("en", "how to add a discount", "Give a discount"),
-        ("en", "Windows license", "Microsoft licences"),
+        ("en", "Windows license", "Cores to license"),
         ("en", "VAT", "How do I change the tax or the currency?"),
         ("en", "add node", "How do I add or remove a node?"),
         ("en", "how many nodes do I need", "How many nodes do I need?"),
