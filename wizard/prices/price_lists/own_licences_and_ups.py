@@ -25,7 +25,7 @@ class PickedPart(NamedTuple):
 
     catalogue: Catalogue
     project: Project
-    """It asks for such a part."""
+    """The project, with the answers that put this part into the offer."""
     part_id: str
 
 

@@ -37,9 +37,9 @@ def pick_hit(project: Project, catalogue: Catalogue, hit: Hit) -> Project:
 
 
 def project_with_hit_as_part(project: Project, sizer: Sizer, hit: Hit, on: date) -> Project | None:
-    """Return the project that offers a hit as its Microsoft licence or UPS; it needs :func:`with_hit_as_part`.
+    """Return the project that offers a hit as its Microsoft licence or UPS; None for an ordinary article.
 
-    The result is None for an ordinary article.
+    Save the catalogue of :func:`with_hit_as_part` before that project is sized.
 
     Raises
     ------
