@@ -2,11 +2,12 @@
 
 import pytest
 
-from tests.support.deals import deal_of, with_budget
+from tests.support.deals import deal_of, own_price_sizer, with_budget
+from wizard.choices.design import assumption_choices
 from wizard.choices.design.assumption_choices import (
+    confirm_all,
     extra_cost_net,
     has_notable_licence_risk,
-    labelled_answers,
     open_assumptions,
     price_answers,
 )
@@ -29,19 +30,18 @@ def answer_keys(deal):
     return [[answer.key for answer in assumption.answers] for assumption in open_assumptions(deal.offer)]
 
 
-def test_an_ordinary_deal_has_five_questions_with_the_assumed_answer_first():
+def test_an_ordinary_deal_has_four_questions_with_the_assumed_answer_first():
     assert answer_keys(licensed_deal("windows-server")) == [
         ["windows-per-vm", "windows-per-host", "windows-new"],
         ["growth-0", "growth-10"],
         ["vcpus-4", "vcpus-2"],
         ["keep-usual", "keep-longer"],
-        ["ports-10-SFP+", "ports-1-any", "ports-10-RJ45", "ports-25-any", "new-switches"],
     ]
 
 
 def test_confirming_ends_each_question():
     deal = licensed_deal("windows-server", "sql-server-standard")
-    for remaining in range(6, 0, -1):
+    for remaining in range(5, 0, -1):
         assumptions = open_assumptions(deal.offer)
         assert len(assumptions) == remaining
         deal.apply(assumptions[0].answers[0].apply(deal.project))
@@ -55,26 +55,41 @@ def test_sql_server_alone_gets_its_own_question():
     ]
 
 
-def test_a_known_speed_leaves_only_the_connector_open():
-    assert answer_keys(deal_of(6, existing__switch_gbps=10))[-1] == ["ports-10-SFP+", "ports-10-RJ45", "new-switches"]
+def deal_with_dearer_kept_hardware():
+    """Return a draft whose kept hardware is no longer what a search finds, because the prices have changed."""
+    return deal_of(20).keep().use_prices(own_price_sizer(1))
 
 
 @pytest.mark.parametrize(
     "make_deal",
     [
+        lambda: licensed_deal("windows-server", "sql-server-standard"),
+        lambda: licensed_deal("windows-server").answer({"licences.windows": "datacenter"}),
         lambda: deal_of(30, "running short"),
         lambda: deal_of(20).plus("memory_per_node"),
         lambda: deal_of(20).send().terms(discount_percent=2),
-        lambda: with_budget(deal_of(20), 90),
+        lambda: with_budget(deal_of(20), 70),
+        deal_with_dearer_kept_hardware,
     ],
 )
-def test_new_switches_are_offered_only_if_the_design_gets_them(make_deal):
+def test_confirming_never_changes_the_price(make_deal):
     deal = make_deal()
-    *_, prices = price_answers(deal.pricer)
-    shown = [answer.key for asked in open_assumptions(deal.offer) for answer, _ in labelled_answers(asked, prices)]
-    before = deal.hardware
-    deal.answer({"preferences.new_switches": True})
-    assert ("new-switches" in shown) == (deal.hardware != before)
+    assert open_assumptions(deal.offer)
+    before = (deal.total, deal.design.licences_to_buy_net, deal.parts)
+    deal.apply(confirm_all(deal.pricer).project)
+    assert (deal.total, deal.design.licences_to_buy_net, deal.parts) == before
+    assert not open_assumptions(deal.offer)
+
+
+def test_an_assumed_answer_that_would_change_the_price_stays_open(monkeypatch):
+    deal = licensed_deal("windows-server")
+    windows, *others = open_assumptions(deal.offer)
+    dearer = windows._replace(answers=windows.answers[::-1])
+    monkeypatch.setattr(assumption_choices, "open_assumptions", lambda _offer: [dearer, *others])
+    total = deal.total
+    deal.apply(confirm_all(deal.pricer).project)
+    assert deal.total == total
+    assert answer_keys(deal) == [["windows-per-vm", "windows-per-host", "windows-new"]]
 
 
 def test_a_bid_has_no_questions():

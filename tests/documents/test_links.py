@@ -61,7 +61,6 @@ EXEMPT_LABELS = {
     ("exploration", "How much will the workload grow?"): "the difference of two sizings",
     ("exploration", "How busy are the VMs?"): "the difference of two sizings",
     ("exploration", "How many backups are kept?"): "the difference of two sizings",
-    ("exploration", "Which ports do the existing switches have?"): "the difference of two sizings",
     ("cabling", "No."): "numbers the cables",
     ("cabling", "Gbit/s"): "speed of the part",
 }

@@ -10,8 +10,10 @@ from functools import cache
 import pytest
 
 from tests.support.days import DAY
+from tests.support.deals import Deal
 from tests.support.features import project_with, seeded_triples
 from tests.support.prices.makers import NEUTRAL, OPTIONS, SERVERS, import_rows, rows_of, sizer_for
+from wizard.choices.design.warranty_price import price_warranty
 from wizard.cli import main
 from wizard.documents.offer.document import offer_document
 from wizard.flow.offers import make_offer
@@ -180,6 +182,16 @@ def test_the_billed_warranty_covers_the_promised_one(promise, cost):
     offer = offer_of(change_terms(BINDING, warranty=promise), partner())
     assert billed(offer, "warranty") == {cost * Decimal("1.25")}
     assert not blockers(offer, "less than the promised warranty")
+
+
+@pytest.mark.slow
+def test_the_amount_of_an_entered_warranty_is_what_it_adds_to_the_total():
+    deal = Deal(project_with(), partner())
+    assert list(price_warranty(deal.pricer)) == [0]
+    total = deal.total
+    deal.terms(warranty="5 years on site")
+    assert deal.total > total
+    assert list(price_warranty(deal.pricer)) == [deal.total - total]
 
 
 def test_the_warranty_of_the_branding_is_billed():

@@ -1,12 +1,15 @@
 """Advice asks about the open assumptions, and prices the answers only while it is shown."""
 
 import pytest
+from PySide6.QtCore import Qt
+from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QPushButton
 
 from tests.support.deals import deal_of
 from tests.support.ui.at_offer import open_documents
 from tests.support.ui.person import Person
 from tests.support.ui.waiting import wait_while
+from wizard.ui.widgets.priced_list import PricedList
 
 pytestmark = pytest.mark.slow
 
@@ -28,16 +31,27 @@ def test_an_answer_is_priced_once_it_is_shown_and_is_one_undo_step(person: Perso
     assert wait_while(lambda: pricer.busy)
     person.rest()
     stated = pricer.prices["growth-10"].total_net
-    button = person.found(QPushButton, "answer-growth-10")
-    assert button.text().startswith("10 % a year (")
-    person.click(button)
+    answers = person.found(PricedList, "assumption-growth-0")
+    assert (answers.currentText(), answers.entries[0].price) == ("No growth", "same price")
+    answers.setFocus()
+    person.press("Down")
+    QTest.keyClick(answers.view(), Qt.Key.Key_Down)
+    QTest.keyClick(answers.view(), Qt.Key.Key_Return)
     person.wait()
     assert person.session.project.workload.growth_percent_per_year == 10
     assert person.session.assessment.offer_total_net == stated
-    assert "workload grow" not in person.words(advice)
-    assert person.focus().objectName() == "answer-vcpus-4"
+    assert "Growth" not in person.words(advice)
+    assert person.focus().objectName() == "assumption-vcpus-4"
     person.press("Ctrl+Z")
     assert person.session.project == before
+
+    person.wait()
+    total = person.session.offer_total()
+    person.click(person.found(QPushButton, "confirm-assumptions"))
+    person.wait()
+    assert not advice.assumptions.isVisible()
+    assert person.focus() is advice.fold.button
+    assert person.session.offer_total() == total
 
 
 def test_costly_licences_unfold_advice_once(person: Person) -> None:

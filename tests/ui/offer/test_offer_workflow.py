@@ -1,17 +1,22 @@
 """Handling warnings, entering addresses, recording the customer's decision and copying an offer."""
 
+from decimal import Decimal
+
 import pytest
-from PySide6.QtWidgets import QPushButton
+from PySide6.QtWidgets import QAbstractButton, QCheckBox
 
 from tests.support.deals import deal_of
 from tests.support.ui.at_offer import open_actions, open_documents, use_branding
 from tests.support.ui.person import Person
 from tests.support.ui.waiting import has_background_work, wait_while
 from wizard.flow.steps import StepId
+from wizard.model.results.findings import SIZED_AS_USED_KEYS
 from wizard.model.values.text import ENGLISH, Text
 from wizard.project.answers import with_answer
 from wizard.sending.revisions import freeze_revision
 from wizard.ui.branding.tool import BrandingTool
+from wizard.ui.offer.documents import terms
+from wizard.ui.offer.documents.warnings import listed_warnings
 
 pytestmark = pytest.mark.slow
 
@@ -23,7 +28,7 @@ def wait_for_remedies(person: Person) -> None:
 
 
 def click_button(person: Person, name: str) -> None:
-    person.click(person.found(QPushButton, name))
+    person.click(person.found(QAbstractButton, name))
     wait_for_remedies(person)
 
 
@@ -32,11 +37,14 @@ def test_a_remedy_is_offered_as_an_option_or_applied_in_one_click(person: Person
     open_documents(person)
     click_button(person, "offer-advice")
     total = session.offer_total()
+    assert "Include" not in person.words()
     click_button(person, "option-offsite")
     offer = session.make_offer()
     assert offer.total_net == total < offer.with_options_net
     option = next(line for line in offer.lines if line.kind == "optional")
-    assert f"The customer can select it: item {option.position}." in person.words()
+    tick = person.found(QCheckBox, "option-offsite")
+    assert f"The customer can select it: item {option.position}." in tick.accessibleDescription()
+    assert "Added: " in tick.parentWidget().toolTip()
     click_button(person, "option-offline")
     click_button(person, "take-offsite")
     assert session.offer_total() == offer.with_options_net
@@ -44,6 +52,42 @@ def test_a_remedy_is_offered_as_an_option_or_applied_in_one_click(person: Person
     assert not session.make_offer().sendable
     click_button(person, "renew-offline")
     assert session.make_offer().sendable
+
+
+def test_a_tick_waits_for_its_price_and_keeps_the_edit_before_it(person: Person) -> None:
+    session = person.session
+    open_documents(person)
+    click_button(person, "offer-advice")
+    tick = person.found(QCheckBox, "option-offsite")
+    session.apply_change(with_answer(session.project, "customer.name", "Sample Works"), Text("Customer"))
+    assert tick.accessibleName().endswith("…")
+    tick.click()
+    wait_for_remedies(person)
+    assert (tick.isChecked(), session.project.customer.name) == (True, "Sample Works")
+    assert any(line.kind == "optional" for line in session.make_offer().lines)
+    click_button(person, "option-offsite")
+    assert not any(line.kind == "optional" for line in session.make_offer().lines)
+
+
+def test_a_warranty_that_changes_the_total_shows_the_amount(open_window, monkeypatch) -> None:
+    monkeypatch.setattr(
+        terms, "price_warranty", lambda pricer: iter([Decimal(900 if pricer.project.offer.warranty else 0)])
+    )
+    person = open_window()
+    person.session.open(deal_of(6).project, None)
+    person.wait()
+    open_documents(person)
+    wait_for_remedies(person)
+    assert "This warranty" not in person.words()
+    person.fill("offer.warranty", "5 years, 4 hours on site")
+    wait_for_remedies(person)
+    assert "This warranty changes the total by +900.00" in person.words()
+
+
+def test_the_warnings_on_sizing_as_used_stay_in_the_offer_but_not_in_advice() -> None:
+    offer = deal_of(20, "as used").offer
+    assert {finding.key for finding in offer.findings} >= set(SIZED_AS_USED_KEYS)
+    assert {finding.key for finding in listed_warnings(offer)}.isdisjoint(SIZED_AS_USED_KEYS)
 
 
 def test_a_fix_has_the_title_of_its_price_and_can_be_included_after_sending(person: Person) -> None:

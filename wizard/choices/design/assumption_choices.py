@@ -2,29 +2,29 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
-from dataclasses import replace
+from collections.abc import Iterator, Mapping, Sequence
 from decimal import Decimal
 from fractions import Fraction
+from functools import partial
 from typing import Final, NamedTuple
 
-from wizard.choices.current_setup.switches import USUAL_PORTS, SwitchPorts
+from wizard.choices.configurator.keeping import keeping_design
+from wizard.engine.licences.cores_to_license import CHOSEN_EDITIONS
 from wizard.flow.offers import make_offer
-from wizard.flow.outcome import count_new_switches
 from wizard.model.inputs.answers import AnswerChanges
 from wizard.model.inputs.licence_moves import open_licence_questions
+from wizard.model.inputs.project import Project
 from wizard.model.labels.field_table import FIELDS
-from wizard.model.parts.port_types import TWO_CONNECTOR_GBPS
 from wizard.model.results.change_pricing import Change, ChangePricer, PricedChange
 from wizard.model.results.design import Design
 from wizard.model.sales.offer import Offer, default_solution
 from wizard.model.values.money import ZERO
 from wizard.model.values.text import Text
-from wizard.offer.scope.conditions import GROWTH_KEY, LOAD_KEY, NETWORK_KEY, RETENTION_KEY
+from wizard.offer.scope.conditions import GROWTH_KEY, LOAD_KEY, RETENTION_KEY
 from wizard.offer.scope.licence_conditions import LICENCES_KEY
 from wizard.offer.scope.services import offer_rules
 
-_NEW_SWITCHES_KEY: Final = "new-switches"
+CONFIRM_ALL: Final = Text("Confirm all")
 _NOTABLE_LICENCE_SHARE: Final = Decimal("0.1")
 _GROWTH_PATH: Final = "workload.growth_percent_per_year"
 _RATIO_PATH: Final = "workload.vcpus_per_core"
@@ -33,6 +33,8 @@ _RATIO_PATH: Final = "workload.vcpus_per_core"
 class OpenAssumption(NamedTuple):
     """A question whose first answer confirms what the offer assumes."""
 
+    subject: Text
+    """The question in a word or two."""
     question: Text
     answers: tuple[Change, ...]
     """The ``details`` of each are the answer's words, and its ``title`` names the undo step."""
@@ -54,8 +56,6 @@ def open_assumptions(offer: Offer) -> list[OpenAssumption]:
         questions.append(_ask_load(offer, Fraction(assumed[_RATIO_PATH])))
     if RETENTION_KEY in keys:
         questions.append(_ask_retention(offer))
-    if NETWORK_KEY in keys:
-        questions.append(_ask_ports(offer))
     return questions
 
 
@@ -74,22 +74,62 @@ def assumptions_to_price(pricer: ChangePricer) -> list[OpenAssumption]:
 
 
 def price_answers(pricer: ChangePricer) -> Iterator[AnswerPrices]:
-    """Yield ever more prices, question by question. Even a confirmation can change the design, so it is priced too."""
+    """Yield ever more prices, question by question."""
     prices: AnswerPrices = {}
     for assumption in assumptions_to_price(pricer):
-        prices = {**prices, **{answer.key: pricer.price(answer) for answer in assumption.answers}}
+        prices = {**prices, **{answer.key: price_answer(assumption, answer, pricer) for answer in assumption.answers}}
         yield prices
 
 
+def price_answer(assumption: OpenAssumption, answer: Change, pricer: ChangePricer) -> PricedChange:
+    """Price an answer. The assumed one keeps the price; where it cannot, it is a choice like the others."""
+    if answer is assumption.answers[0]:
+        confirmed = _confirmed_at_same_price([answer], pricer.project, pricer)
+        if confirmed is not None:
+            return pricer.price(Change.to(confirmed, answer.key, answer.title, answer.details))
+    return pricer.price(answer)
+
+
+def confirm_all(pricer: ChangePricer) -> PricedChange:
+    """Confirm the open assumptions. This never changes the price: an assumption for which it would stays open."""
+    return pricer.price(Change("confirm-all", CONFIRM_ALL, partial(_with_assumptions_confirmed, pricer)))
+
+
+def _with_assumptions_confirmed(pricer: ChangePricer, project: Project) -> Project:
+    assumed = [assumption.answers[0] for assumption in assumptions_to_price(pricer)]
+    # One sizing usually shows that all of them keep the price.
+    if (confirmed := _confirmed_at_same_price(assumed, project, pricer)) is not None:
+        return confirmed
+    for answer in assumed:
+        project = _confirmed_at_same_price([answer], project, pricer) or project
+    return project
+
+
+def _confirmed_at_same_price(assumed: Sequence[Change], project: Project, pricer: ChangePricer) -> Project | None:
+    for answer in assumed:
+        project = answer.apply(project)
+    if _has_same_price(project, pricer):
+        return project
+    # A new answer starts a new search, which may find other hardware than the offer has kept so far.
+    kept = keeping_design(project, pricer.assessment)
+    return kept if _has_same_price(kept, pricer) else None
+
+
+def _has_same_price(project: Project, pricer: ChangePricer) -> bool:
+    priced = pricer.price(Change.to(project, "confirmed", CONFIRM_ALL))
+    return keeps_price(priced)
+
+
+def keeps_price(priced: PricedChange) -> bool:
+    """Return whether an answer changes neither the total nor the licences beside it, and adds no blocker."""
+    return priced.difference_net == 0 and extra_cost_net(priced) == 0 and not _adds_blocker(priced)
+
+
 def labelled_answers(assumption: OpenAssumption, prices: AnswerPrices) -> Iterator[tuple[Change, Text]]:
-    """Yield each answer with its words, and with its price once that is known."""
+    """Yield each answer with its words and its price."""
     for answer in assumption.answers:
-        words = answer.details or answer.title
-        priced = prices.get(answer.key)
-        if priced is None:
-            yield answer, words
-        elif not _is_ignored(priced):
-            yield answer, Text("{answer} ({price})", answer=words, price=_describe_price(priced))
+        price = describe_price(prices[answer.key])
+        yield answer, Text("{answer} ({price})", answer=answer.details or answer.title, price=price)
 
 
 def extra_cost_net(priced: PricedChange) -> Decimal | None:
@@ -100,16 +140,21 @@ def extra_cost_net(priced: PricedChange) -> Decimal | None:
     return priced.difference_net + _licences_beside_total(after) - _licences_beside_total(before)
 
 
-def _describe_price(priced: PricedChange) -> Text:
-    before, after = _designs(priced)
+def describe_price(priced: PricedChange) -> Text:
+    """Return what an answer costs, in a few words."""
     net = extra_cost_net(priced)
-    if net is None or priced.assessment is None or before is None or after is None:
+    if net is None or priced.assessment is None:
         return Text("no design")
-    if after.blockers and not before.blockers:
+    if _adds_blocker(priced):
         return Text("needs other hardware")
     if not net:
         return Text("same price")
     return Text("{amount:+estimate} {currency}", amount=net, currency=priced.assessment.currency)
+
+
+def _adds_blocker(priced: PricedChange) -> bool:
+    before, after = _designs(priced)
+    return before is not None and after is not None and bool(after.blockers) and not before.blockers
 
 
 def _designs(priced: PricedChange) -> tuple[Design | None, Design | None]:
@@ -121,14 +166,6 @@ def _designs(priced: PricedChange) -> tuple[Design | None, Design | None]:
 
 def _licences_beside_total(design: Design) -> Decimal:
     return design.licences_to_buy_net if design.separate_licences else ZERO
-
-
-def _is_ignored(priced: PricedChange) -> bool:
-    """Return whether new switches are asked for, but fixed or sent hardware gets none."""
-    before, after = _designs(priced)
-    if priced.key != _NEW_SWITCHES_KEY or before is None or after is None:
-        return False
-    return after.configuration == before.configuration or not count_new_switches(after)
 
 
 def _licences_at_risk(offer: Offer) -> Decimal | None:
@@ -144,19 +181,24 @@ def _ask_licences(offer: Offer) -> Iterator[OpenAssumption]:
     products = open_licence_questions(offer.project)
     if "windows" in products:
         moves = {"licences.windows_moves": "yes"}
+        # A chosen edition is licensed per host already, and this answer must not replace it.
+        has_edition = offer.project.licences.windows in CHOSEN_EDITIONS
+        per_host = {} if has_edition else {"licences.windows": "per-host"}
         methods = [
             _answer("windows-per-vm", Text("Per VM with Software Assurance"), moves | {"licences.windows": "per-vm"}),
-            _answer("windows-per-host", Text("Per host"), moves | {"licences.windows": "per-host"}),
+            _answer("windows-per-host", Text("Per host"), moves | per_host),
         ]
         licensing = offer.design.windows_licensing
         if licensing is not None and licensing.method != "per-vm":
             methods.reverse()
         buy = _answer("windows-new", Text("Buy new licences"), {"licences.windows_moves": "no"})
-        yield OpenAssumption(Text("How is Windows Server licensed today?"), (*methods, buy))
+        yield OpenAssumption(Text("Windows licences"), Text("How is Windows Server licensed today?"), (*methods, buy))
     if "sql" in products:
-        move = _answer("sql-moves", Text("Yes, with Software Assurance"), {"licences.sql_moves": "yes"})
+        move = _answer("sql-moves", Text("Transfer with Software Assurance"), {"licences.sql_moves": "yes"})
         buy = _answer("sql-new", Text("Buy new licences"), {"licences.sql_moves": "no"})
-        yield OpenAssumption(Text("Can today’s SQL Server licences be transferred?"), (move, buy))
+        yield OpenAssumption(
+            Text("SQL Server licences"), Text("Can today’s SQL Server licences be transferred?"), (move, buy)
+        )
 
 
 def _ask_growth(offer: Offer, assumed: Fraction) -> OpenAssumption:
@@ -164,7 +206,7 @@ def _ask_growth(offer: Offer, assumed: Fraction) -> OpenAssumption:
     for percent in dict.fromkeys((assumed, offer_rules(offer)("question.growth_percent"))):
         words = Text("{n:number} % a year", n=percent) if percent else Text("No growth")
         answers.append(_answer(f"growth-{percent}", words, {_GROWTH_PATH: percent}))
-    return OpenAssumption(Text("How much will the workload grow?"), tuple(answers))
+    return OpenAssumption(Text("Growth"), Text("How much will the workload grow?"), tuple(answers))
 
 
 def _ask_load(offer: Offer, assumed: Fraction) -> OpenAssumption:
@@ -173,7 +215,7 @@ def _ask_load(offer: Offer, assumed: Fraction) -> OpenAssumption:
         answers.append(
             _answer(f"vcpus-{ratio}", Text("{n:vCPU per core|vCPUs per core}", n=ratio), {_RATIO_PATH: ratio})
         )
-    return OpenAssumption(Text("How busy are the VMs?"), tuple(answers))
+    return OpenAssumption(Text("Load"), Text("How busy are the VMs?"), tuple(answers))
 
 
 def _ask_retention(offer: Offer) -> OpenAssumption:
@@ -184,31 +226,4 @@ def _ask_retention(offer: Offer) -> OpenAssumption:
         _answer("keep-usual", Text("{daily} daily and {weekly} weekly", **usual), {"backup.keep": usual}),
         _answer("keep-longer", Text("Also {n} monthly", n=monthly), {"backup.keep": usual | {"monthly": monthly}}),
     )
-    return OpenAssumption(Text("How many backups are kept?"), answers)
-
-
-def _ask_ports(offer: Offer) -> OpenAssumption:
-    answers = [
-        replace(ports.as_change(), key=f"ports-{ports.gbps}-{ports.connector or 'any'}", details=ports.label)
-        for ports in _possible_ports(offer)
-    ]
-    # Reused servers stay on the customer's switches, whatever this preference says.
-    if not (offer.project.preferences.new_switches or offer.design.configuration.has_owned_nodes):
-        answers.append(_answer(_NEW_SWITCHES_KEY, Text("Buy new switches"), {"preferences.new_switches": True}))
-    return OpenAssumption(Text("Which ports do the existing switches have?"), tuple(answers))
-
-
-def _possible_ports(offer: Offer) -> list[SwitchPorts]:
-    """Return the assumed ports, then the others that agree with what the project says already."""
-    stated = SwitchPorts.of(offer.project)
-    needed = [ports for location in offer.design.locations for ports in location.switch_ports]
-    connectors = {ports.connector for ports in needed if ports.gbps == TWO_CONNECTOR_GBPS}
-    assumed = stated._replace(gbps=stated.gbps or max(ports.gbps for ports in needed))
-    if connectors and stated.connector is None:
-        assumed = assumed._replace(connector="RJ45" if connectors == {"RJ45"} else "SFP+")
-    if stated.gbps is not None:
-        others = [stated._replace(connector="SFP+"), stated._replace(connector="RJ45")]
-    else:
-        # The assumed speed without its connector would be the same answer again.
-        others = [ports for ports in USUAL_PORTS if ports not in (SwitchPorts(None), SwitchPorts(assumed.gbps))]
-    return list(dict.fromkeys((assumed, *others)))
+    return OpenAssumption(Text("Backup retention"), Text("How many backups are kept?"), answers)

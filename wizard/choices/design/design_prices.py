@@ -103,6 +103,18 @@ def _own_design(pricer: ChangePricer, load_sizer: Callable[[], Sizer], scope: Pi
     return OwnDesign(pricer, design, recommended, scope, load_sizer().change_context(project, pricer.on))
 
 
+def is_offered_before_the_offer(trial: RemedyTrial) -> bool:
+    """Return whether the Availability or the Design step lets the seller include a remedy."""
+    rule = next(rule for rule in REMEDY_RULES if rule.key == trial.remedy.key)
+    if rule.is_chosen_on_availability(trial.before.sized):
+        # A choice on that step would leave the remedy's optional item in the offer.
+        return not trial.remedy.positions
+    mends_open_warning = any(
+        finding.level is Level.WARNING and finding in trial.before.findings for finding in trial.remedy.mends
+    )
+    return mends_open_warning or bool(_upgrades_among([trial]))
+
+
 def _upgrades_among(trials: Iterable[RemedyTrial]) -> tuple[PricedChange, ...]:
     """Return the upgrades in their order. One that resolves a warning stands beside that warning instead."""
     by_key = {}
@@ -113,7 +125,7 @@ def _upgrades_among(trials: Iterable[RemedyTrial]) -> tuple[PricedChange, ...]:
         else:
             is_upgrade = not (mends_warning or trial.remedy.is_alternative)
         if is_upgrade:
-            by_key[trial.change.key] = trial.change
+            by_key[trial.remedy.key] = trial.change
     return tuple(by_key[key] for key in _UPGRADE_KEYS if key in by_key)
 
 

@@ -13,7 +13,7 @@ from wizard.engine.requirements.context import Context
 from wizard.engine.requirements.grown_demand import GuestClass
 from wizard.model.imported.measured import total_measured_use
 from wizard.model.labels.names import abbreviate_vm_names
-from wizard.model.results.findings import Finding
+from wizard.model.results.findings import SHORT_MEASUREMENT_KEY, Finding
 from wizard.model.values.judgement import Level
 from wizard.model.values.text import Text, VmNames
 from wizard.model.values.units import floor_exact
@@ -115,7 +115,7 @@ def _check_usage_sizing(context: Context) -> Iterator[Finding]:
         yield context.finding(Level.WARNING, "default.reserve_percent/memory", text)
     if not usage.covers_peaks(context.rules):
         text = Text("VMs are sized by usage, {period}. This may miss peak days.", period=usage.period)
-        yield context.finding(Level.WARNING, "measured.days", text)
+        yield context.finding(Level.WARNING, SHORT_MEASUREMENT_KEY, text)
         # A binding offer cannot ask its reader to measure for longer than it is valid.
         days = context.rules("measured.days")
         text = Text("To see the peaks, measure the VMs for {least:day|days} before the customer orders.", least=days)

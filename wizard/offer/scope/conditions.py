@@ -27,7 +27,6 @@ from wizard.offer.scope.trade_offs import trade_off_conditions
 GROWTH_KEY: Final = "workload/growth"
 LOAD_KEY: Final = "workload/load"
 RETENTION_KEY: Final = "backup/retention"
-NETWORK_KEY: Final = "network"
 
 _Assumed = Mapping[str, Assumption]
 
@@ -182,4 +181,4 @@ def _network(offer: Offer) -> Iterator[Condition]:
     ports = [Text("{gbps:number} Gbit/s {connector}", gbps=gbps, connector=connector) for gbps, connector in assumed]
     statement = Text("The price assumes the ports and links under “What you provide”, with {ports} on your switches.")
     statement = statement.filled(ports=join_with_and(ports))
-    yield Condition(NETWORK_KEY, "network", statement, Text("We quote any changes separately."))
+    yield Condition("network", "network", statement, Text("We quote any changes separately."))

@@ -55,7 +55,12 @@ def localise(text: Text | None) -> str:
 
 def escape_tooltip(text: str) -> str:
     """Escape text for a tooltip, where Qt would interpret markup in user-supplied names."""
-    return f"<qt>{escape(text)}</qt>".replace("\n", "<br>") if "<" in text else text
+    return wrap_tooltip(text) if "<" in text else text
+
+
+def wrap_tooltip(text: str) -> str:
+    """Return a long text as a tooltip. Qt wraps the lines of a tooltip only if it is rich text."""
+    return f"<qt>{escape(text)}</qt>".replace("\n", "<br>")
 
 
 def format_shortcuts(*names: str | QKeySequence) -> str:

@@ -2,8 +2,12 @@
 
 from __future__ import annotations
 
+from decimal import Decimal
+
 from PySide6.QtCore import Qt
 
+from wizard.choices.design.warranty_price import price_warranty
+from wizard.documents.wording.formatting import Formatter
 from wizard.model.inputs.brand import COMMERCIAL_TERM_KINDS, USUAL_TERMS
 from wizard.model.inputs.offer_terms import OPTIONAL_TERMS
 from wizard.model.labels.field_table import FIELDS
@@ -13,8 +17,10 @@ from wizard.offer.editing.usual_terms import lacking_details
 from wizard.ui.offer.documents.parties import UsualDetailsRow
 from wizard.ui.offer.documents.remember import RememberDetails
 from wizard.ui.offer.documents.row import RowState, SubjectRow
+from wizard.ui.state.pricer import BackgroundPricer
 from wizard.ui.state.session import Session
-from wizard.ui.text.i18n import localise, tr
+from wizard.ui.text.i18n import current_language, localise, tr
+from wizard.ui.widgets.base import create_label, show_text
 from wizard.ui.widgets.fields.form import ChoiceField
 from wizard.ui.widgets.fields.project_fields import create_field, create_line_field
 
@@ -26,9 +32,26 @@ class WarrantyRow(SubjectRow):
         super().__init__(session, tr("Warranty"), "warranty")
         self._field = create_line_field(session, "offer.warranty").without_label()
         self._remember = RememberDetails(session, "remember-warranty")
+        self.amount = create_label("", "caption", wrap=True)
+        self.amount.hide()
         self.body.setContentsMargins(0, 3, 0, 3)
         self.body.addWidget(self._field)
+        self.body.addWidget(self.amount)
         self.body.addWidget(self._remember)
+        self.pricer: BackgroundPricer[Decimal | None] = BackgroundPricer(session, price_warranty, None, self)
+        self.pricer.priced.connect(self._show_amount)
+        session.replaced.connect(self.amount.hide)
+
+    def _show_amount(self) -> None:
+        net = self.pricer.prices
+        assessment = self.session.assessment
+        if net is None:  # The line stays meanwhile, so that the rows below it do not jump with each key.
+            self.amount.setText(tr("Calculating …"))
+        elif net and assessment is not None:
+            amount = Formatter(current_language(), assessment.currency).money(net, signed=True)
+            show_text(self.amount, tr("This warranty changes the total by {amount}.", amount=amount))
+        else:
+            self.amount.hide()
 
     def show_state(self, state: RowState) -> None:
         super().show_state(state)
@@ -37,6 +60,8 @@ class WarrantyRow(SubjectRow):
         self.setVisible(state.is_offer)
         self._field.set_placeholder(stated or localise(FIELDS["offer.warranty"].hint))
         self._field.refresh()
+        self.pricer.update()
+        self._show_amount()
         self._remember.offer_details({"warranty"} if stated else set())
 
     def is_settled(self, state: RowState) -> bool:
