@@ -16,6 +16,14 @@ from wizard.choices.availability.backup_choices import (
     price_tick,
 )
 from wizard.choices.results.pins import clear_pins
+from wizard.choices.sites.room_pair import (
+    PAIR_TITLE,
+    RPO_PATH,
+    is_pair,
+    pair_obstacle,
+    with_node_in_each_room,
+    without_pinned_pair,
+)
 from wizard.choices.sites.site_hardware import adapted_projects
 from wizard.choices.sites.site_loss import layout_obstacle
 from wizard.choices.sites.site_savings import has_offsite_backup
@@ -41,22 +49,30 @@ from wizard.project.stored_hardware import reset_parts
 
 LAYOUT_TITLES: Final[Mapping[MainLayout, Text]] = {
     "single": Text("One site"),
-    "rooms": Text("Two sites, one cluster"),
+    "rooms": Text("Two rooms or sites, one cluster"),
     "standby": Text("Two sites, one on standby"),
 }
-RowKey = Literal["single", "copy", "daily", "hourly", "mirror", "rooms"]
-"""The rows of the Sites step. ``copy`` is one site with an off-site copy, which is chosen on another step."""
+RowKey = Literal["single", "copy", "daily", "hourly", "mirror", "pair", "rooms"]
+"""The rows of the Sites step. ``copy`` is one site with an off-site copy, which is chosen on another step.
+
+``pair`` is one replicating node in each of two rooms, and ``rooms`` any other cluster across sites.
+"""
+ROOM_ROWS: Final[tuple[RowKey, ...]] = ("pair", "rooms")
 STANDBY_ROWS: Final[tuple[RowKey, ...]] = ("daily", "hourly", "mirror")
 ROWS_BY_LAYOUT: Final[Mapping[MainLayout, tuple[RowKey, ...]]] = {
     "single": ("single", "copy"),
     "standby": STANDBY_ROWS,
-    "rooms": ("rooms",),
+    "rooms": ROOM_ROWS,
 }
 
 
 def layout_change(layout: MainLayout, language: Language) -> Change:
     """Return what a click on a layout does."""
-    return Change(layout, LAYOUT_TITLES[layout], partial(with_main_layout, layout=layout, language=language))
+
+    def apply(project: Project) -> Project:
+        return with_main_layout(without_pinned_pair(project), layout, language)
+
+    return Change(layout, LAYOUT_TITLES[layout], apply)
 
 
 class RowPrice(NamedTuple):
@@ -75,12 +91,14 @@ RowPrices = Mapping[RowKey, RowPrice | None]
 
 def row_change(key: RowKey, language: Language) -> Change:
     """Return what a click on a row does."""
+    if key == "pair":
+        return Change(key, PAIR_TITLE, partial(with_node_in_each_room, language=language))
     if key not in STANDBY_ROWS:
         return layout_change("rooms" if key == "rooms" else "single", language)
 
     def apply(project: Project) -> Project:
         if not site_names(project, "standby"):
-            project = with_main_layout(project, "standby", language)
+            project = layout_change("standby", language).apply(project)
         return with_answer(project, SITE_RPO_PATH, STANDBY_RPO_MINUTES.get(key))
 
     return Change(key, LAYOUT_TITLES["standby"], apply)
@@ -90,6 +108,8 @@ def selected_rows(project: Project, design: Design | None) -> list[RowKey]:
     """Return the row of a project's layout. A cluster across two sites can have a standby row as well."""
     layout = main_layout(project)
     rows: list[RowKey] = [] if layout == "standby" else [layout]
+    if layout == "rooms" and is_pair(project, design):
+        rows = ["pair"]
     if site_names(project, "standby"):
         rows.append(_standby_row(project, design))
     return rows
@@ -129,11 +149,15 @@ def price_row_click(pricer: ChangePricer, key: RowKey, language: Language) -> Pr
     price = None
     if key in STANDBY_ROWS:  # One of these rows can stand in for another.
         price = next(rows[key] for rows in price_site_rows(pricer, language) if key in rows)
+    if key == "rooms":
+        price = _price_rooms(pricer, language)
     price = price or _price_row(key, change, pricer)
     return pricer.price(Change.to(price.project, key, change.title))
 
 
 def _price_unselected(key: RowKey, known: RowPrices, pricer: ChangePricer, language: Language) -> RowPrices:
+    if key == "rooms":
+        return {key: _price_rooms(pricer, language)}
     price = _price_row(key, row_change(key, language), pricer)
     if key not in ("daily", "hourly") or price.obstacle is not None:
         return {key: price}
@@ -145,6 +169,16 @@ def _price_unselected(key: RowKey, known: RowPrices, pricer: ChangePricer, langu
     if key == "daily" and kind not in known:  # That kind of copy needs no requirement.
         return {key: None, kind: price}
     return {key: None}
+
+
+def _price_rooms(pricer: ChangePricer, language: Language) -> RowPrice:
+    """Price the cluster that loses no data. An accepted loss or the budget would give the pair, which has its row."""
+    change = row_change("rooms", language)
+    price = _price_row("rooms", change, pricer)
+    if price.change.design is None or not is_pair(price.project, price.change.design):
+        return price
+    lossless = with_answer(change.apply(pricer.project), RPO_PATH, 0)
+    return _price_row("rooms", Change.to(lossless, "rooms", change.title), pricer)
 
 
 def _price_with_second_server(key: RowKey, pricer: ChangePricer, language: Language) -> RowPrice | None:
@@ -182,6 +216,8 @@ def _has_layout(key: RowKey, price: RowPrice) -> bool:
     design = price.change.design
     if design is None or price.obstacle is not None:
         return False
+    if key == "pair":
+        return is_pair(price.project, design)
     return key != "rooms" or any(cluster.rooms > 1 for cluster in design.configuration.clusters)
 
 
@@ -189,9 +225,11 @@ def _price_layout(key: RowKey, change: Change, pricer: ChangePricer) -> RowPrice
     priced = pricer.price(change)
     project = priced.project
     obstacle = layout_obstacle(priced, is_mirror=key == "mirror")
+    if key == "pair":
+        obstacle = pair_obstacle(priced)
     if obstacle is None or priced.fault is not None:
         return RowPrice(project, priced, obstacle)
-    link: LinkKind = "rooms" if key == "rooms" else "standby"
+    link: LinkKind = "rooms" if key in ROOM_ROWS else "standby"
     if link_value(project, link, "gbps") is not None:
         any_line = pricer.price(Change.to(with_link_value(project, None, link, "gbps"), key, change.title))
         if layout_obstacle(any_line) is None:

@@ -8,7 +8,8 @@ from fractions import Fraction
 from typing import Final, Literal, NamedTuple
 
 from wizard.choices.redesign import describe_lost_price
-from wizard.choices.sites.site_choices import STANDBY_ROWS, RowKey, RowPrice
+from wizard.choices.sites.room_pair import PAIR_TITLE
+from wizard.choices.sites.site_choices import ROOM_ROWS, STANDBY_ROWS, RowKey, RowPrice
 from wizard.choices.sites.site_savings import has_offsite_backup
 from wizard.flow.outcome import budget_shortfall, has_room_for_standard, main_site_design, offered_trade_offs
 from wizard.model.inputs.answers import get_answer
@@ -32,7 +33,8 @@ ROW_TITLES: Final[Mapping[RowKey, Text]] = {
     "daily": Text("Daily backups"),
     "hourly": Text("Hourly backups"),
     "mirror": Text("Mirroring"),
-    "rooms": Text("Automatic restart"),
+    "pair": PAIR_TITLE,
+    "rooms": Text("Stretch cluster"),
 }
 """While a row has no design."""
 _UNKNOWN: Final = Text("unknown")
@@ -90,7 +92,8 @@ def describe_other_changes(key: RowKey, price: RowPrice) -> Text | None:
     spans_sites = bool(before.failover_rooms or change.design.failover_rooms)
     was_mirrored = before.standby is not None and before.standby.method != "backup-sync"
     shown_roles: list[ClusterRole] = ["standby"]
-    if keeps_storage and (spans_sites or was_mirrored or key == "mirror"):
+    names_topology = key == "pair" or (key == "rooms" and bool(before.failover_rooms))
+    if names_topology or (keeps_storage and (spans_sites or was_mirrored or key == "mirror")):
         shown_roles.append("main")
     side_changes = describe_side_changes(before, change.design, shown_roles=shown_roles)
     sentences = list(filter(None, (side_changes, change.effect_on_hand_changes, *describe_lost_price(change, before))))
@@ -132,7 +135,7 @@ def _count_nodes(design: Design) -> Text:
 def recovery_cells(key: RowKey, design: Design, project: Project) -> tuple[RowCell, RowCell]:
     """Return the data that the loss of a site costs, and when work resumes."""
     if failovers := site_failovers(design):
-        failover = failovers[0] if key == "rooms" else failovers[-1]
+        failover = failovers[0] if key in ROOM_ROWS else failovers[-1]
         lost = RowCell(lost_time(failover.rpo_minutes) if failover.rpo_minutes else Text("no loss"))
         resumes = Text("in {time}", time=approximate_duration(failover.rto_minutes))
         asked = get_answer(project, SITE_RTO_PATH)
@@ -159,7 +162,7 @@ def needed_mbps(key: RowKey, design: Design) -> int:
     for location in design.locations:
         for link in location.links:
             is_offsite_copy = link.purpose == "backup" and (location.role == "backup" or not link.to)
-            is_of_row = link.round_trip_ms is not None if key == "rooms" else is_offsite_copy
+            is_of_row = link.round_trip_ms is not None if key in ROOM_ROWS else is_offsite_copy
             if is_of_row:
                 needs.append(link.mbps_needed or 0)
     return max(needs)
@@ -184,13 +187,13 @@ def _line_cell(key: RowKey, design: Design, project: Project) -> RowCell:
         is_unknown = design.relies_on_existing_backup or key != "single"
         return RowCell(_UNKNOWN if is_unknown else _describe_branch_bandwidth(design))
     needed_gbps = Fraction(mbps * MB, GB)
-    stated_gbps = link_value(project, "rooms" if key == "rooms" else "standby", "gbps")
+    stated_gbps = link_value(project, "rooms" if key in ROOM_ROWS else "standby", "gbps")
     text = Text("{mbps:number} Mbit/s", mbps=mbps)
-    if key == "rooms":
+    if key in ROOM_ROWS:
         text = Text("{gbps:number} Gbit/s", gbps=needed_gbps)
     if stated_gbps is None or stated_gbps >= needed_gbps:
         return RowCell(text)
-    stated = stated_gbps if key == "rooms" else stated_gbps * GB / MB
+    stated = stated_gbps if key in ROOM_ROWS else stated_gbps * GB / MB
     return RowCell(text, Text("available: {n:number}", n=stated), "warning")
 
 

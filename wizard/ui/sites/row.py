@@ -9,6 +9,7 @@ from PySide6.QtCore import Qt
 from PySide6.QtGui import QMouseEvent
 from PySide6.QtWidgets import QFrame, QGridLayout, QLabel, QRadioButton, QSizePolicy, QWidget
 
+from wizard.choices.sites.room_pair import PAIR_NOTE
 from wizard.choices.sites.site_choices import LAYOUT_TITLES, ROWS_BY_LAYOUT, RowKey, RowPrice
 from wizard.choices.sites.site_rows import ROW_TITLES, describe_other_changes, site_row, title_without_design
 from wizard.model.values.text import Text
@@ -67,7 +68,10 @@ class SiteRowView(QFrame):
         self.cells = [add_cell(grid, 0, column, role) for column, role in enumerate(roles, start=1)]
         self.remarks = [add_cell(grid, 1, column, "caption") for column in range(1, len(roles) + 1)]
         self.obstacle = add_cell(grid, 0, 3, "quiet", span=4)
-        self.side_changes = add_cell(grid, 2, 1, "caption", span=len(roles))
+        # The note needs no price, so it does not push the next row down when that arrives.
+        self.note = add_cell(grid, 2, 1, "caption", span=len(roles))
+        show_text(self.note, localise(PAIR_NOTE) if key == "pair" else "")
+        self.side_changes = add_cell(grid, 3, 1, "caption", span=len(roles))
         self.cells[0].setText(localise(ROW_TITLES[key]))
         self.show_pending()
 
@@ -108,7 +112,7 @@ class SiteRowView(QFrame):
         self.radio.setAccessibleName(f"{localise(LAYOUT_TITLES[layout])}: {self.cells[0].text()}")
         figures = zip((*FIGURE_TITLES, Text("Price")), self.cells[1:], strict=True)
         texts = [f"{localise(title)}: {label.text()}" for title, label in figures if label.text()]
-        texts += (label.text() for label in (*self.remarks, self.obstacle, self.side_changes))
+        texts += (label.text() for label in (*self.remarks, self.obstacle, self.note, self.side_changes))
         set_accessible_description(self.radio, ", ".join(filter(None, texts)))
 
     @guard_exceptions
