@@ -99,6 +99,8 @@ def today_choices(deal):
         for way, price in prices.ways.items():
             change = way_change(cluster, way)
             choices.append(Choice("today", str(change.title), change.apply(deal.project), price.total_net))
+        for key, price in prices.answers.items():
+            choices.append(Choice("today", key, price.change.project, price.way.total_net, price.change))
         for basis, option in prices.bases.items():
             total = option.figures and option.figures.total_net
             choices.append(Choice("today", basis, with_basis(deal.project, ENGLISH, basis), total))

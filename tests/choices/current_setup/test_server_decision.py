@@ -136,7 +136,7 @@ def test_every_cluster_has_storage_or_the_customer_is_told_to_provide_it(seed):
             if not (has_drives or has_array):
                 assert "You provide the storage" in page_one(offer)
                 facts = describe_way(planned, way, price_way(project, planned, way, SIZER.size, DAY))
-                assert "the price includes none" in str(facts)
+                assert "your present storage" in str(facts)
 
 
 @pytest.mark.slow

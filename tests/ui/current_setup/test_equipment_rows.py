@@ -48,7 +48,7 @@ def test_servers_and_an_array_are_entered_by_keyboard_and_select_no_card(seller)
     existing = seller.session.project.existing
     assert existing.servers == (Server(name="ProLiant DL380 Gen10", count=3, cores=24, memory=256 * GIB),)
     assert existing.storage == (ExternalStorage(kind="iscsi", usable=12 * 10**12, keep=False),)
-    assert seller.found(QPushButton, "way-new").isChecked()
+    assert seller.found(QPushButton, "reuse-nodes-0").isChecked()
     assert seller.session.rejected_inputs == {}
 
 

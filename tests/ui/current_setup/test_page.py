@@ -1,12 +1,11 @@
 """The Current setup step, from an import and from typed hosts."""
 
-from itertools import combinations
-
 import pytest
 from PySide6.QtGui import QAction
 from PySide6.QtWidgets import QPushButton
 
 from tests.support.days import DAY
+from tests.support.deals import deal_of
 from tests.support.estates import LEFTOVERS, estate_of_clusters, example_estate
 from tests.support.inventory.imported_projects import draft_project
 from tests.support.ui.waiting import wait_while
@@ -70,10 +69,28 @@ def test_a_typed_host_load_offers_sizing_as_used(person):
     person.wait()
     person.rest()
     assert person.window.view.panel.isVisible()
-    tiles = [tile for tile in page.ways.tiles.values() if tile.isVisible()]
-    assert len(tiles) == 3
-    for first, second in combinations(tiles, 2):
-        assert not first.geometry().intersects(second.geometry())
+    assert not any(tile.isVisible() for tile in page.ways.tiles.values())
+    assert [subject for subject, row in page.ways.rows.rows.items() if row.isVisible()] == ["nodes", "spare", "storage"]
+
+
+def test_a_segment_of_hardware_reuse_keeps_its_place_and_its_price_also_if_clicked_early(person):
+    host = Server(count=3, cores=32, memory=384 * GIB)
+    array = ExternalStorage(kind="iscsi", usable=20 * 10**12, redundant=True, keep=False)
+    person.session.open(deal_of(30, existing__servers=(host,), existing__storage=(array,)).project, None)
+    person.go(StepId.EXISTING)
+    page = person.window.view.stack.currentWidget()
+    assert wait_while(lambda: "nodes-2" not in page.pricer.prices.answers, 120_000)
+    keep_two = person.found(QPushButton, "reuse-nodes-2")
+    label, place, before = keep_two.accessibleName(), keep_two.geometry(), person.session.offer_total()
+    person.click(keep_two)
+    person.wait()
+    assert label.replace("−", "-") == f"Keep 2 · {person.session.offer_total() - before:+,.0f}"
+    assert (keep_two.isChecked(), keep_two.hasFocus(), keep_two.geometry()) == (True, True, place)
+    for name in ("reuse-spare-backup", "reuse-nodes-0"):
+        person.found(QPushButton, name).click()
+    assert wait_while(lambda: person.session.clicks.are_pending or not page.pricer.prices.ways, 120_000)
+    assert not person.session.project.existing.keep_nodes
+    assert "Backups on a spare server, with" in page.ways.result.facts.text()
 
 
 def test_each_cluster_has_priced_ways(person):

@@ -6,7 +6,12 @@ from collections.abc import Mapping
 from typing import Any, Final
 
 from wizard.choices.current_setup.cluster_places import ClusterPlaces
-from wizard.choices.current_setup.hardware_ways import WAYS_WITH_KEPT_ARRAY, WAYS_WITH_KEPT_SERVERS, reusable_clusters
+from wizard.choices.current_setup.hardware_ways import (
+    WAYS_WITH_KEPT_ARRAY,
+    WAYS_WITH_KEPT_SERVERS,
+    has_reuse_rows,
+    reusable_clusters,
+)
 from wizard.choices.current_setup.overview import has_imported_hosts
 from wizard.model.inputs.answers import get_answer, with_answer, with_answers
 from wizard.model.inputs.project import ExternalStorage, Project
@@ -68,9 +73,10 @@ def without_equipment_row(project: Project, path: str, row: int) -> Project:
 def asks_to_keep_array(project: Project) -> bool:
     """Return whether each array needs a tick, because the cards cannot say whether it stays."""
     existing = project.existing
-    if existing.keep_nodes or existing.configuration is not None:
+    clusters = reusable_clusters(project)
+    if (existing.keep_nodes and not has_reuse_rows(clusters)) or existing.configuration is not None:
         return True
-    return len(existing.storage) > 1 or not any(cluster.arrays for cluster in reusable_clusters(project))
+    return len(existing.storage) > 1 or not any(cluster.arrays for cluster in clusters)
 
 
 def is_dated_with_import(project: Project, server: Server) -> bool:

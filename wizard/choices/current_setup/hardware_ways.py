@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from typing import Final, get_args
 
@@ -46,7 +46,7 @@ class PlannedCluster:
         if way == "keep":
             return bool(self.servers) or self.is_running
         if way == "new-storage":
-            return bool(self.servers) and not self.is_running and any(array.imported_size for array in self.arrays)
+            return bool(self.servers) and not self.is_running and bool(self.arrays)
         return way == "new" or bool(self.arrays)
 
     @property
@@ -91,7 +91,7 @@ def planned_clusters(project: Project) -> list[PlannedCluster]:
         listed = tuple(array for array in existing.storage if places.of(array) == place)
         way: HardwareWay = "new-servers" if any(array.keep for array in listed) else "new"
         if existing.keep_nodes and any(server.reusable for server in servers):
-            replaces_array = way == "new" and any(array.imported_size for array in listed)
+            replaces_array = way == "new" and bool(listed)
             way = "new-storage" if replaces_array else "keep"
         arrays = listed or tuple(array for array in imported if places.of(array) == place)
         label = _label(place, is_standby=place in standby)
@@ -112,6 +112,11 @@ def reusable_clusters(project: Project) -> list[PlannedCluster]:
     if existing.keep_nodes:
         way = "keep"
     return [PlannedCluster(MAIN_PLACE, TARGET_LABELS["main"], existing.servers, arrays, way, is_running=True)]
+
+
+def has_reuse_rows(clusters: Sequence[PlannedCluster]) -> bool:
+    """Return whether rows of segments ask what is reused. Several clusters and a running one have tiles instead."""
+    return len(clusters) == 1 and not clusters[0].is_running
 
 
 def _label(place: Place, *, is_standby: bool) -> Text:

@@ -8,7 +8,8 @@ from datetime import date
 from functools import partial
 
 from wizard.choices.current_setup.choices import unpriced_bases, with_basis
-from wizard.choices.current_setup.hardware_ways import PlannedCluster
+from wizard.choices.current_setup.hardware_ways import PlannedCluster, has_reuse_rows, reusable_clusters
+from wizard.choices.current_setup.reuse_questions import ReusePrice, price_answers
 from wizard.choices.current_setup.switches import SwitchPrices, price_speeds
 from wizard.choices.current_setup.way_prices import WayPrice, price_way
 from wizard.engine.explore.design_summary import summarise_design
@@ -25,6 +26,8 @@ class TodayPrices:
     """The prices that are known so far."""
 
     ways: Mapping[HardwareWay, WayPrice] = field(default_factory=dict)
+    answers: Mapping[str, ReusePrice] = field(default_factory=dict)
+    """The segments of Hardware reuse, by their keys."""
     bases: Mapping[SizingBasis, BasisOption] = field(default_factory=dict)
     side_changes: Mapping[SizingBasis, Text | None] = field(default_factory=dict)
     """What else each basis does to the design."""
@@ -38,11 +41,17 @@ def today_prices(
     if not project.workload.groups:
         return
     prices = TodayPrices()
+    clusters = reusable_clusters(project)
     if cluster is not None:
-        for way in sorted(cluster.ways, key=lambda way: way != cluster.way):
+        ways = [cluster.way]
+        if not has_reuse_rows(clusters):
+            ways += (way for way in cluster.ways if way != cluster.way)
+        for way in ways:
             price = price_way(project, cluster, way, size, on)
             yield (prices := replace(prices, ways={**prices.ways, way: price}))
     pricer = ChangePricer(project, size(project, on, depth="design"), size, on)
+    for answer, answer_price in price_answers(pricer, clusters):
+        yield (prices := replace(prices, answers={**prices.answers, answer.key: answer_price}))
     for option, change in price_bases(pricer, language):
         prices = replace(prices, bases={**prices.bases, option.basis: option})
         if option.figures is not None:

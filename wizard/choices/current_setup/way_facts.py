@@ -83,7 +83,7 @@ def _further_purchases(design: Design) -> list[Text]:
 
 def _describe_storage(cluster: PlannedCluster, design: Design) -> Text | None:
     if not design.storage.specified:
-        return Text("No storage is entered, and the price includes none")
+        return Text("your present storage")
     if design.storage.existing and cluster.arrays:
         array = max(cluster.arrays, key=lambda array: array.usable)
         protocol = protocol_label(array.kind, is_assumed=array.is_kind_assumed)

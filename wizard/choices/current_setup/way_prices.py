@@ -20,9 +20,14 @@ from wizard.model.inputs.project import Project
 from wizard.model.inputs.site_settings import default_site_name
 from wizard.model.inputs.stored_inventory import HardwareWay
 from wizard.model.results.assessment import Assessment
-from wizard.model.results.change_pricing import Change, SizeFunction, design_sizer, feasible_design, price_change
+from wizard.model.results.change_pricing import (
+    Change,
+    ChangePricer,
+    PricedChange,
+    SizeFunction,
+    feasible_design,
+)
 from wizard.model.results.design import Design
-from wizard.model.results.hand_changes import SizedProject, describe_effect_on_changes
 from wizard.model.values.text import Text
 
 
@@ -36,14 +41,22 @@ class WayPrice:
     """That of the one cluster."""
     obstacle: Text | None = None
     is_alternative: bool = False
-    """Whether the way is possible, but loses to a cheaper design."""
+    """Whether a design on the array is possible, but loses to a cheaper one."""
+    loses_on_price: bool = False
+    """Whether the offer replaces what the way would keep, because that costs less."""
     effect_on_hand_changes: Text | None = None
 
 
 def price_way(project: Project, cluster: PlannedCluster, way: HardwareWay, size: SizeFunction, on: date) -> WayPrice:
-    """Return the price of a way. If the sizing falls back on new hardware, that is no price of this way."""
-    priced = price_change(project, way_change(cluster, way), design_sizer(size, on))
-    before = project
+    """Return the price of a way."""
+    pricer = ChangePricer(project, size(project, on, depth="design"), size, on)
+    return judge_way(pricer.price(way_change(cluster, way)), cluster, way, size, on)
+
+
+def judge_way(
+    priced: PricedChange, cluster: PlannedCluster, way: HardwareWay, size: SizeFunction, on: date
+) -> WayPrice:
+    """Return what a change to a way gives. If the sizing falls back on new hardware, that is no price of this way."""
     project = priced.project
     assessment = priced.assessment
     if assessment is None:
@@ -51,19 +64,18 @@ def price_way(project: Project, cluster: PlannedCluster, way: HardwareWay, size:
     design = priced.design
     own = None if design is None else design_of(cluster, design, project)
     if design is None or own is None or (way in WAYS_WITH_KEPT_SERVERS and not own.keeps_servers):
-        return WayPrice(obstacle=_obstacle(assessment, way))
+        return WayPrice(obstacle=_obstacle(assessment, way), loses_on_price=_is_upgrade_dearer(assessment))
     if way == "new-servers" and not own.storage.existing:
         if _can_use_array(project, cluster, size, on):
             text = Text("New storage costs less in this design standard, so the offer does not use the array.")
-            return WayPrice(obstacle=text, is_alternative=True)
+            return WayPrice(obstacle=text, is_alternative=True, loses_on_price=True)
         reasons = (finding.text for finding in own.findings if finding.key == UNUSED_STORAGE_KEY)
         # Of several clusters, only the chosen topologies are known.
         text = Text("The design does not use the array.") if design.per_site else Text("No design can use the array.")
         return WayPrice(obstacle=next(reasons, text))
     effect = None
-    if before.chosen_parts and way != cluster.way:
-        offered = SizedProject(before, size(before, on, depth="design").chosen)
-        effect = describe_effect_on_changes(offered, SizedProject(project, design))
+    if priced.basis is not None and priced.basis.project.chosen_parts:
+        effect = priced.effect_on_hand_changes
     return WayPrice(priced.total_net, own, effect_on_hand_changes=effect)
 
 
@@ -106,9 +118,15 @@ def _obstacle(assessment: Assessment, way: HardwareWay) -> Text:
         return assessment.recommendation
     if existing is None:
         return assessment.recommendation if assessment.chosen is None else Text("The design replaces these servers.")
-    if any(finding.key == NO_UPGRADE_KEY for finding in existing.findings):
+    if _is_upgrade_dearer(assessment):
         return Text("These servers need an upgrade, and new ones cost less. The offer replaces them.")
     return existing.because
+
+
+def _is_upgrade_dearer(assessment: Assessment) -> bool:
+    if assessment.existing is None or feasible_design(assessment) is None:
+        return False
+    return any(finding.key == NO_UPGRADE_KEY for finding in assessment.existing.findings)
 
 
 def find_cheaper_ways(project: Project, assessment: Assessment, size: SizeFunction, on: date) -> Iterator[Change]:
@@ -131,7 +149,7 @@ def find_cheaper_ways(project: Project, assessment: Assessment, size: SizeFuncti
             design = prices[way].design
             if design is not None and not design.storage.specified:
                 text = Text(
-                    "Cheaper, but not chosen: “{way}” would cost {amount:estimate} {currency}, without storage."
+                    "Cheaper, but not chosen: “{way}” would cost {amount:estimate} {currency}, on today’s storage."
                 )
             elif design is not None and design.array_expansion_bytes:
                 text = Text(

@@ -5,7 +5,7 @@ requirement must reach each of them:
 
 - ``planning.py`` proposes new servers, which ``server_selection.py`` and ``datastore_drives.py`` build.
 - ``expansion.py`` enlarges the servers that the customer owns.
-- ``without_server.py`` plans for the customer's machine or a provider.
+- ``without_server.py`` plans for the customer's machine or a provider, and ``spare_server.py`` an old host's drives.
 
 A backup product that the customer keeps is not sized; ``customer_product.py`` only lists its prerequisites. The copies
 are in ``offsite.py`` and ``tape_and_object_store.py``, and ``schedule.py`` chooses the interval between backups.

@@ -21,6 +21,7 @@ from wizard.engine.backup.offsite import provider_line
 from wizard.engine.backup.planning import cheapest_provider, required_hosted_units, stored_backups
 from wizard.engine.backup.rule_321 import BackupCopies, check_copy_rule, count_copies
 from wizard.engine.backup.server_selection import backup_server_cores, backup_server_memory
+from wizard.engine.backup.spare_server import plan_spare_server
 from wizard.engine.backup.tape_and_object_store import choose_backup_media
 from wizard.engine.bill_item import BillItem
 from wizard.engine.calculation.ledger import Ledger
@@ -61,6 +62,7 @@ def plan_outside_backup(context: Context, ledger: Ledger) -> OutsideBackupPlan |
     media = BackupMedia()
     items = []
     findings: list[Finding] = []
+    spare_drives: tuple[Text, ...] = ()
     capacity = 0
     required = answers.backup_capacity(stored.typical_bytes)
     if uses_provider:
@@ -71,7 +73,13 @@ def plan_outside_backup(context: Context, ledger: Ledger) -> OutsideBackupPlan |
         title = Text("Datastore of your backup server")
         capacity = ledger.record_amount("backup.pool_bytes", title, required_pool_bytes(required), "bytes")
         items += [_subscription_item(context), *_media_items(media)]
-        findings += _machine_prerequisites(capacity, media, context)
+        findings.append(_machine_prerequisite(capacity, context))
+        if answers.spare_backup_servers:
+            spare = plan_spare_server(answers.spare_backup_servers, capacity, context)
+            items += spare.items
+            findings += spare.findings
+            spare_drives = spare.drives
+        findings += _media_prerequisites(media, context)
     if line is not None:
         findings.append(_line_finding(line, stored.typical_bytes, context))
         findings += check_copy_window(interval, line.window_hours, context)
@@ -92,6 +100,7 @@ def plan_outside_backup(context: Context, ledger: Ledger) -> OutsideBackupPlan |
         interval_minutes=interval,
         has_vms=bool(context.demand.backup_bytes),
         encrypted=bool(answers.backup.encrypted),
+        spare_server_drives=spare_drives,
     )
     return OutsideBackupPlan(figures, tuple(items), tuple(findings))
 
@@ -142,16 +151,27 @@ def _media_items(media: BackupMedia) -> Iterator[BillItem]:
         yield BillItem("backup", disks.drive, disks.sets * disks.per_set, purpose)
 
 
-def _machine_prerequisites(pool_bytes: int, media: BackupMedia, context: Context) -> Iterator[Finding]:
+def _machine_prerequisite(pool_bytes: int, context: Context) -> Finding:
     rules = context.rules
     text = Text(
         "You provide a machine outside the cluster for Proxmox Backup Server, with {cores:core|cores}, "
-        "{memory:size} of memory and a datastore of {size:size} on redundant drives. Backups use the VM network.",
+        "{memory:size} of memory and a datastore of {size:size} on redundant drives. Backups use the VM network."
+    )
+    if context.answers.spare_backup_servers:
+        text = Text(
+            "One of your present servers becomes the Proxmox Backup Server, once its VMs have been migrated. It needs "
+            "{cores:core|cores}, {memory:size} of memory, its own boot drives and a datastore of {size:size}. Backups "
+            "use the VM network."
+        )
+    text = text.filled(
         cores=backup_server_cores(context.answers.backup.streams or 0).value(rules),
         memory=backup_server_memory(pool_bytes).value(rules),
         size=pool_bytes,
     )
-    yield context.finding(Level.ADVICE, _RULE, text)
+    return context.finding(Level.ADVICE, _RULE, text)
+
+
+def _media_prerequisites(media: BackupMedia, context: Context) -> Iterator[Finding]:
     if media.tape is not None:
         text = Text("For the tape, that machine needs {n:free PCIe slot|free PCIe slots}.", n=media.adapter_slots)
         yield context.finding(Level.ADVICE, _RULE, text)

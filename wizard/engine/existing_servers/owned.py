@@ -49,7 +49,7 @@ class ExistingInputs:
     keeps_unfit: bool = False
     """Whether servers that cannot run any VM stay in their cluster."""
     replaced_arrays: tuple[ExternalStorage, ...] = ()
-    """The imported arrays that are not kept, so that their datastores do not count either."""
+    """The arrays that are not kept, so that their datastores do not count either."""
     new_hardware: Configuration = NO_HARDWARE
     """What would be offered without any of the servers."""
 

@@ -2,11 +2,14 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from typing import Final
 
-from wizard.choices.current_setup.hardware_ways import reusable_clusters
+from wizard.choices.current_setup.hardware_ways import PlannedCluster, has_reuse_rows, reusable_clusters
 from wizard.choices.current_setup.overview import has_imported_hosts
+from wizard.choices.current_setup.reuse_questions import MAX_COUNTS, RETIRE_PATH, count_servers
 from wizard.choices.current_setup.switches import CONNECTOR_PATH
+from wizard.model.inputs.project import Project
 from wizard.model.values.text import Text
 from wizard.ui.current_setup.witness import WitnessField
 from wizard.ui.state.session import Session
@@ -15,7 +18,6 @@ from wizard.ui.widgets.base import Card
 from wizard.ui.widgets.fields.project_fields import ConditionalFields, MoreSection, create_field
 
 _SPEED_PATH: Final = "existing.switch_gbps"
-_RETIRE_PATH: Final = "existing.retire"
 _IMPORTED_PATHS: Final = (
     "existing.servers.",
     "existing.storage.",
@@ -37,7 +39,7 @@ class RareEquipment(MoreSection):
         self._session = session
         self.witness = WitnessField(session)
         speed = create_field(session, _SPEED_PATH, Text("Exact switch speed"))
-        self._fields = ConditionalFields(session, self.witness, speed, _RETIRE_PATH, columns=3)
+        self._fields = ConditionalFields(session, self.witness, speed, RETIRE_PATH, columns=3)
         self._keep = create_field(session, "existing.keep_nodes")
         card.add(self._fields)
         card.add(self._keep)
@@ -45,13 +47,14 @@ class RareEquipment(MoreSection):
     def refresh(self) -> None:
         """Show the fields that apply, and name them beside the closed fold."""
         project = self._session.project
-        has_servers = bool(project.existing.servers)
+        clusters = reusable_clusters(project)
+        asks_to_retire = _asks_to_retire(project, clusters)
         shown = set(self._fields.fields)
-        if not has_servers and not self._fields.fields[_RETIRE_PATH].is_set():
-            shown.remove(_RETIRE_PATH)
+        if not asks_to_retire:
+            shown.remove(RETIRE_PATH)
         self._fields.show_only(shown)
         # As soon as there are servers and VMs, the priced cards ask this.
-        asks_to_keep = not any(cluster.allows("keep") for cluster in reusable_clusters(project))
+        asks_to_keep = not any(cluster.allows("keep") for cluster in clusters)
         self._keep.setVisible(asks_to_keep)
         self._keep.refresh()
         self.unnamed_paths = () if _SPEED_PATH in self._session.rejected_inputs else (_SPEED_PATH,)
@@ -59,10 +62,20 @@ class RareEquipment(MoreSection):
         if has_imported_hosts(project):
             self.unnamed_paths += _IMPORTED_PATHS
             self.topics = tr("Details of servers and storage, witness, other switch speeds")
-        elif has_servers:
+        elif asks_to_retire:
             self.topics = tr("Witness, other switch speeds, servers to retire")
         elif asks_to_keep:
             self.topics = tr("Witness, other switch speeds, an offer for backup only")
         else:
             self.topics = tr("Witness, other switch speeds")
         super().refresh()
+
+
+def _asks_to_retire(project: Project, clusters: Sequence[PlannedCluster]) -> bool:
+    """Return whether a field must ask for the number, because Hardware reuse has no segment for each."""
+    existing = project.existing
+    if not has_reuse_rows(clusters):
+        return bool(existing.servers or existing.retire)
+    if not existing.keep_nodes:
+        return bool(existing.retire)
+    return count_servers(clusters[0]) >= MAX_COUNTS

@@ -6,7 +6,12 @@ from functools import partial
 
 from PySide6.QtWidgets import QGridLayout, QWidget
 
-from wizard.choices.current_setup.hardware_ways import WAYS_WITH_KEPT_SERVERS, planned_clusters, with_way
+from wizard.choices.current_setup.hardware_ways import (
+    WAYS_WITH_KEPT_SERVERS,
+    has_reuse_rows,
+    planned_clusters,
+    with_way,
+)
 from wizard.choices.current_setup.way_facts import unlisted_datastores
 from wizard.inventory.places import Place
 from wizard.model.values.text import Text
@@ -28,7 +33,10 @@ class ImportedDatastores(QWidget):
 
     def refresh(self) -> None:
         """Show a line for each."""
-        rows = list(unlisted_datastores(self._session.project))
+        project = self._session.project
+        rows = list(unlisted_datastores(project))
+        if has_reuse_rows(planned_clusters(project)):  # Their row Storage keeps the array.
+            rows = [(text, None) for text, _ in rows]
         self.setVisible(bool(rows))
         if rows == self._rows:
             return

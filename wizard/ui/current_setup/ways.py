@@ -1,4 +1,4 @@
-"""The ways of reusing a cluster's hardware side by side."""
+"""The card Hardware reuse: rows of priced segments, or tiles for several clusters and for a running one."""
 
 from __future__ import annotations
 
@@ -7,15 +7,18 @@ from typing import Final, get_args
 from PySide6.QtCore import Qt, Signal
 
 from wizard.choices.current_setup.array_outlook import clusters_to_decide
-from wizard.choices.current_setup.hardware_ways import PlannedCluster, with_way
+from wizard.choices.current_setup.hardware_ways import PlannedCluster, has_reuse_rows, with_way
 from wizard.choices.current_setup.prices import TodayPrices
 from wizard.choices.current_setup.verdict import describe_verdict
 from wizard.choices.current_setup.way_facts import describe_way, way_hardware, way_title
 from wizard.documents.drawings.equipment import equipment_scene
 from wizard.inventory.places import Place
 from wizard.model.inputs.stored_inventory import HardwareWay
+from wizard.model.values.text import Text
 from wizard.offer.server_decision import describe_chosen_servers
 from wizard.ui.current_setup.controls import GAP, DecisionCard
+from wizard.ui.current_setup.reuse_result import ReuseResult
+from wizard.ui.current_setup.reuse_rows import ReuseRows
 from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import localise, tr
 from wizard.ui.widgets.base import (
@@ -54,6 +57,10 @@ class HardwareWays(DecisionCard):
             tile.toggled.connect(self._on_toggled)
             self._columns.add(tile)
         self.add(self._columns)
+        self.rows = ReuseRows(session)
+        self.add(self.rows)
+        self.result = ReuseResult()
+        self.add(self.result)
         self.array_link = create_button(tr("Show the design on the array"), "link", name="array-alternative")
         self.array_link.clicked.connect(self._open_array_design)
         self.array_link.hide()
@@ -76,7 +83,11 @@ class HardwareWays(DecisionCard):
         self.selector.setCurrentIndex(places.index(selected.place) if selected and selected.place in places else 0)
         self.setVisible(bool(places or (project.workload.groups and project.existing.servers)))
         self.selector.setVisible(len(places) > 1)
-        ways = self.cluster.ways if self.cluster else ()
+        has_rows = has_reuse_rows(self._clusters)
+        self.rows.show_clusters(self._clusters)
+        self.result.setVisible(has_rows)
+        self._columns.setVisible(not has_rows)
+        ways = self.cluster.ways if self.cluster and not has_rows else ()
         for way, tile in self.tiles.items():
             tile.setVisible(way in ways)
         self._columns.arrange_widgets()
@@ -88,13 +99,21 @@ class HardwareWays(DecisionCard):
         if session.assessment is not None:
             project = session.assessed_project or session.project
             verdict = describe_chosen_servers(project, session.assessment) or describe_verdict(session.assessment)
+            design = session.assessment.chosen
+            if has_reuse_rows(self._clusters) and design is not None and design.keeps_servers:
+                verdict = Text("Kept servers are reinstalled with Proxmox VE.")  # The result below says the rest.
         self.sentence.setText(localise(verdict))
 
     def show_prices(self, prices: TodayPrices) -> None:
         """Show each way with its price, if that is known."""
         cluster = self.cluster
         self.array_link.setVisible(cluster is not None and any(price.is_alternative for price in prices.ways.values()))
+        self.rows.show_prices(prices.answers)
         if cluster is None:
+            return
+        if has_reuse_rows(self._clusters):
+            if cluster.way in prices.ways:
+                self.result.show_design(self._session.project, cluster, prices.ways[cluster.way])
             return
         for way in cluster.ways:
             self._show_way(cluster, way, prices)
@@ -118,15 +137,19 @@ class HardwareWays(DecisionCard):
 
     def _open_array_design(self) -> None:
         # Only with this way do the alternatives include the array.
-        self.tiles["new-servers"].setChecked(True)
+        self._choose("new-servers")
         self._session.navigation.alternatives_requested.emit()
 
     def _forget_pictures(self) -> None:
         self._drawn_for.clear()
+        self.result.clear()
 
     def _on_toggled(self) -> None:
         way = next(way for way, tile in self.tiles.items() if tile is self.sender())
         set_checked_silently(self.tiles[way], True)
+        self._choose(way)
+
+    def _choose(self, way: HardwareWay) -> None:
         cluster = self.cluster
         if cluster is not None and cluster.way != way:
             self._session.apply_change(with_way(self._session.project, cluster.place, way), cluster.title(way))

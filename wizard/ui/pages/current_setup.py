@@ -85,7 +85,9 @@ class TodayPage(Page):
         yield self.equipment
         self.ways = HardwareWays(session)
         self.ways.cluster_selected.connect(self._on_cluster_selected)
+        self.ways.rows.rearranged.connect(self._update_tab_order)
         self.dim_while_outdated(self.ways.sentence)
+        self.dim_while_outdated(self.ways.result)
         self.register_refreshable(self.ways)
         yield self.ways
         yield self._create_drop_area()

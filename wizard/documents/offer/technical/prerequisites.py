@@ -36,6 +36,7 @@ from wizard.documents.wording.locations import (
     location_title,
 )
 from wizard.documents.wording.ups import describe_connection, locations_with_ups
+from wizard.model.inputs.spare_server import spare_role
 from wizard.model.labels.names import (
     abbreviate_names,
 )
@@ -216,6 +217,9 @@ def _equipment_facts(source: DocumentSource) -> Iterator[Fact]:
     is_on_backup_server = source.facts.backup.kind == "server" and backup is not None and backup.qdevice
     if existing.qdevice_on_storage and design.needs_customers_qdevice and not is_on_backup_server:
         yield Fact(render(Text("Witness")), render(Text("A Debian VM or container on your storage system")))
+    elif spare_role(source.offer.project) == "witness" and design.needs_customers_qdevice and not is_on_backup_server:
+        text = Text("One of your present servers, once its VMs have been migrated. It decides which server takes over")
+        yield Fact(render(Text("Witness")), render(text))
     elif existing.quorum_host and any(cluster.quorum.qdevice for cluster in clusters):
         text = Text("A machine outside the cluster, which decides which server takes over")
         if design.standby is not None and design.standby.has_witness:
