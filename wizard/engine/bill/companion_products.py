@@ -10,6 +10,7 @@ from wizard.engine.licences.subscriptions import cheapest_subscription
 from wizard.engine.requirements.context import Context
 from wizard.engine.topologies.site_pairs import backup_location
 from wizard.model.inputs.mail_gateways import MailGatewayGroup
+from wizard.model.labels.part_kinds import name_for_customers
 from wizard.model.parts.catalogue import MirrorHost, Part, PortableDrive
 from wizard.model.parts.configuration import Configuration, MirrorHosts, PortableDrives
 from wizard.model.parts.topology import Topology
@@ -169,8 +170,8 @@ def _check_offline_mirror(configuration: Configuration, context: Context) -> Ite
     for component in (configuration.mirror_host, configuration.mirror_medium):
         if _needs_mirror_hardware(context) and component is not None and component.part.bytes < storage:
             text = Text(
-                "{name:part} is too small for Offline Mirror, which needs {storage:size}.",
-                name=component.part.full_name,
+                "{name} is too small for Offline Mirror, which needs {storage:size}.",
+                name=name_for_customers(component.part),
                 storage=storage,
             )
             yield context.finding(Level.WARNING, "mirror.repository_storage", text)

@@ -37,6 +37,7 @@ from wizard.model.values.text import Text
 SAS_LANES = 4
 """The lanes of an external SAS port (SFF-8644). Data sheets give the speed of one, the catalogue that of all."""
 _NUMBER: Final = re.compile(r"\d+(?:\.\d+)?")
+_DESCRIPTION: Final = re.compile(r"( class\b|,| \().*")
 _DRIVE_KINDS: Final = {"nvme": Text("NVMe SSD"), "sata-ssd": Text("SATA SSD"), "hdd": Text("Hard disk")}
 _CARD_KINDS: Final = {"ethernet": Text("Network card"), "fc": Text("Fibre Channel card"), "sas": Text("SAS card")}
 _PLAIN_KINDS: Final[dict[type[Part], Text]] = {
@@ -71,6 +72,32 @@ def describe_part_kind(part: Part, name: str = "") -> Text | None:
     if kind.figure is None or set(_NUMBER.findall(str(kind.figure))) <= set(_NUMBER.findall(name)):
         return kind.noun
     return Text("{kind}, {figure}", kind=kind.noun, figure=kind.figure)
+
+
+def model_name(name: str) -> str:
+    """Return a catalogue name without the description that follows the model.
+
+    Examples
+    --------
+    >>> model_name("Dell PowerSwitch S5224F-ON class, 24x 25G and 4x 100G")
+    'Dell PowerSwitch S5224F-ON'
+    """
+    return _DESCRIPTION.sub("", name)
+
+
+def name_for_customers(part: Part) -> Text:
+    """Return what a sentence calls a part: its model with the manufacturer, or else its kind."""
+    name = model_name(part.full_name)
+    if part.sold_as or not part.generic:
+        return Text("{name:part}", name=name)
+    if part.vendor != "generic" and "/" not in part.vendor:
+        return Text("{name} or equal", name=name)
+    if isinstance(part, Platform):
+        return Text("Tower server") if part.form == "tower" else Text("{units}U server", units=part.rack_units)
+    if isinstance(part, Switch) and part.main_ports is not None:
+        ports = part.main_ports
+        return Text("{n}-port {gbps} Gbit/s switch", n=ports.count, gbps=ports.gbps)
+    return describe_part_kind(part) or Text("{name:part}", name=name)
 
 
 def part_noun(part: Part) -> Text | None:
