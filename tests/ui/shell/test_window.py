@@ -342,9 +342,6 @@ def test_keys_typed_while_a_page_is_built_reach_that_page(open_window: OpenWindo
     assert view.scheduler.busy
     assert view.step is StepId.BUDGET
     QTest.keyClicks(person.focus(), "4200")
-    for _ in range(3):  # past the list of subscription levels and its definitions
-        QTest.keyClick(person.focus(), Qt.Key.Key_Tab)
-    QTest.keyClicks(person.focus(), "5")
     # Request another page before that one is built.
     person.session.navigation.offer_tab = "documents"
     person.session.documents.choose("offer")
@@ -352,7 +349,7 @@ def test_keys_typed_while_a_page_is_built_reach_that_page(open_window: OpenWindo
     QTest.keyClicks(person.focus(), "Offer")
     person.rest()
     project = person.session.project
-    assert (project.budget.net, project.budget.subscription_years) == (4200, 5)
+    assert project.budget.net == 4200
     assert person.line("customer.name").text() == "Offer"
 
 

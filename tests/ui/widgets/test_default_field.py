@@ -31,7 +31,6 @@ DEFAULTS_BY_STEP = {
         "backup.tape_sets": "5",
         "backup.removable_sets": "2",
     },
-    StepId.BUDGET: {"budget.subscription_years": "3"},
 }
 
 

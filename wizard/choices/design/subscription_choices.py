@@ -1,14 +1,15 @@
-"""The subscription levels of the nodes and of the backup servers. Neither changes the other, or the hardware."""
+"""The subscriptions' term, and their levels for nodes and backup servers. A level changes nothing else."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator
 from decimal import Decimal
 from functools import partial
+from typing import Final
 
 from wizard.choices.configurator.keeping import keeping_design
 from wizard.model.inputs.answers import with_answers
-from wizard.model.inputs.project import Project
+from wizard.model.inputs.project import MAX_SUBSCRIPTION_YEARS, Project
 from wizard.model.inputs.standard import SUBSCRIPTION_LEVELS
 from wizard.model.labels.field_table import FIELDS
 from wizard.model.results.change_pricing import Change, ChangePricer, PricedChange
@@ -16,6 +17,10 @@ from wizard.model.results.design import Design
 from wizard.model.sales.offer import Offer
 from wizard.model.values.money import ZERO
 from wizard.project.subscriptions import SUBSCRIPTION_PATHS, Product, offered_level, stated_level
+
+TERM_PATH: Final = "budget.subscription_years"
+TERMS: Final = (None, *range(1, MAX_SUBSCRIPTION_YEARS + 1))
+"""The years that a project can state; None leaves the term to the planning rules."""
 
 
 def subscription_total(offer: Offer, product: Product) -> Decimal:
@@ -48,6 +53,20 @@ def price_subscriptions(product: Product, pricer: ChangePricer) -> Iterator[dict
     for level in (None, *SUBSCRIPTION_LEVELS):
         if level != stated_level(pricer.project, product):
             prices = {**prices, level: price_subscription(product, level, pricer)}
+            yield prices
+
+
+def price_term(years: int | None, pricer: ChangePricer) -> PricedChange:
+    """Return the priced choice of a term, or with None of the default one."""
+    return pricer.price(Change.of_answers(f"{TERM_PATH}-{years}", FIELDS[TERM_PATH].label, {TERM_PATH: years}))
+
+
+def price_terms(pricer: ChangePricer) -> Iterator[dict[int | None, PricedChange]]:
+    """Yield ever more prices of the terms that are not chosen, the longest first, since it is asked for most."""
+    prices: dict[int | None, PricedChange] = {}
+    for years in reversed(TERMS):
+        if years != pricer.project.budget.subscription_years:
+            prices = {**prices, years: price_term(years, pricer)}
             yield prices
 
 
