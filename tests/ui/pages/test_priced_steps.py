@@ -6,6 +6,8 @@ import pytest
 from PySide6.QtWidgets import QAbstractButton, QApplication
 
 from tests.support.days import DAY
+from tests.support.estates import example_estate
+from tests.support.inventory.imported_projects import draft_project
 from tests.support.ui.waiting import wait_while
 from wizard.app import build_services
 from wizard.flow.steps import StepId
@@ -14,7 +16,9 @@ from wizard.model.inputs.project import Project
 from wizard.model.results.runway import first_limit
 from wizard.model.values.text import Text
 from wizard.project.site_layout import with_site_ha
+from wizard.ui.inventory.roles import MIN_ROLE_ROWS
 from wizard.ui.widgets.results.dimmer import Dimmer
+from wizard.ui.widgets.tables.table_view import ROW_HEIGHT
 
 GROUP = {"name": "servers", "count": 5, "vcpus": 4, "memory": "12 GiB", "disk": "150 GiB"}
 
@@ -105,6 +109,16 @@ def test_the_tick_and_both_subscriptions_cost_what_they_show(open_window):
     person.choose("preferences.subscription", "Premium")
     assert shown == f"+{session.offer_total() - before:,.0f}"
     assert (backup.list.currentText(), backup.list.amount) == ("Basic (automatic)", backup_amount)
+    term = person.field("budget.subscription_years")
+    assert term.list.currentText() == "3 years (default)"
+    before = session.offer_total()
+    term.list.showPopup()
+    wait_for(person, term.pricer)
+    shown = term.list.entries[-1].price
+    term.list.hidePopup()
+    person.choose("budget.subscription_years", "5 years")
+    assert (session.project.budget.subscription_years, term.list.currentText()) == (5, "5 years")
+    assert shown == f"+{session.offer_total() - before:,.0f}"
 
 
 def test_a_branch_that_gets_ha_starts_with_a_visible_rpo_whatever_the_main_site_requires():
@@ -113,6 +127,21 @@ def test_a_branch_that_gets_ha_starts_with_a_visible_rpo_whatever_the_main_site_
     assert with_ha.sites[1].rpo_minutes == 15
     assert with_site_ha(with_ha, 1, ha=False).sites[1].rpo_minutes is None
     assert with_site_ha(project(sites=sites, availability={"rpo_minutes": 0}), 1, ha=True).sites[1].rpo_minutes == 15
+
+
+@pytest.mark.slow
+def test_the_imported_roles_fill_the_page_without_making_it_scroll(person):
+    person.session.open(draft_project(example_estate()), None)
+    person.go(StepId.WORKLOAD)
+    page = person.window.view.stack.currentWidget()
+    assert page.roles.records.rowCount() > MIN_ROLE_ROWS
+    for height in (749, 900):
+        person.window.resize(1366, height)
+        person.wait()
+        assert page.verticalScrollBar().maximum() == 0
+        shows_all_roles = page.roles.verticalScrollBar().maximum() == 0
+        free_height = page.height() - page.column.heightForWidth(page.widget().width())
+        assert shows_all_roles or free_height < 2 * ROW_HEIGHT
 
 
 @pytest.mark.slow
