@@ -3,8 +3,10 @@
 from decimal import Decimal
 
 import pytest
+from PySide6.QtCore import QPoint
 from PySide6.QtWidgets import QApplication, QCheckBox, QPushButton, QWidget
 
+from tests.support.deals import deal_of
 from tests.support.offers.secrets import extract_all_texts
 from tests.support.prices.partner_files import partner_project
 from tests.support.ui.at_offer import click_tab, enter_company, open_documents
@@ -231,3 +233,27 @@ def test_empty_columns_are_hidden_and_long_names_wrap(person, tab):
     select(tab, 1, "text")
     paste(person, "A long name " * 20)
     assert tab.grid.rowHeight(row_number(tab, 1)) > height
+
+
+def test_removed_items_share_one_line_that_opens(person):
+    deal = deal_of(20).send().answer({"backup.wanted": False})
+    removed = [line.key for line in deal.offer.lines if line.dropped]
+    assert len(removed) > 1
+    show_offer_page(person, deal.project)
+    tab = items_tab(person)
+    *others, last = tab.model.shown_rows()
+    assert tab.model.title(last) == f"{len(removed)} removed items"
+    assert {row.key for row in others}.isdisjoint(removed)
+    assert not any("backup" in tab.model.title(row).casefold() for row in others)
+    tab.grid.setCurrentIndex(tab.model.index(len(others), COLUMN_NUMBERS["text"]))
+    tab.grid.setFocus()
+    person.press("Space")
+    assert [row.key for row in tab.model.shown_rows()[len(others) + 1 :]] == removed
+
+
+def test_a_late_notice_does_not_move_the_rows(person, tab):
+    top = tab.grid.mapTo(person.window, QPoint())
+    tab.notices.gap.frame.show()
+    person.rest()
+    assert tab.notices.height() > 0
+    assert tab.grid.mapTo(person.window, QPoint()) == top

@@ -12,12 +12,12 @@ from wizard.model.sales.bill_sections import BillBlock, own_headings, spanning_h
 from wizard.model.sales.offer import BillGroup, Offer, OfferLine
 from wizard.model.values.money import ZERO
 from wizard.model.values.text import Text
-from wizard.offer.editing.grid import GridRow
+from wizard.offer.editing.grid import GridRow, all_rows
 from wizard.offer.items.subscription_list import bundled_subscription_prices
 from wizard.offer.items.totals import NetSums
 from wizard.offer.scope.services import proposed_day_rate
 
-HeadingKind = Literal["location", "heading", "discount", "no-services"]
+HeadingKind = Literal["location", "heading", "discount", "no-services", "removed"]
 
 
 @dataclass(frozen=True, slots=True)
@@ -31,19 +31,26 @@ class HeadingRow:
     once_net: Decimal | None = None
     per_year_net: Decimal | None = None
     detail: Text | None = None
+    parts: tuple[GridRow, ...] = ()
+    """The rows that it opens into, as a server does."""
 
 
 def with_headings(rows: Sequence[GridRow], titles: BillTitles) -> Iterator[GridRow | HeadingRow]:
-    """Yield the top rows of an offer below their headings. A server with its parts is its own heading."""
+    """Yield the top rows of an offer below their headings. A server with its parts is its own heading.
+
+    The items that a revision has removed share the last row.
+    """
     offer = titles.offer
     by_line = {row.line.key: row for row in rows}
     sections = titles.sections
     for section in sections:
-        if section.heading is None:
+        if section.heading is None and not _are_all_removed(section.lines):
             yield _with_sums(
                 HeadingRow(f"location:{section.number}", "location", titles.section(section)), section.lines
             )
         for block in section.blocks:
+            if _are_all_removed(block.lines):
+                continue
             items = [by_line[line.key] for line in block.lines if line.key in by_line]
             if not items[0].parts:
                 detail = _describe_block(block, offer)
@@ -51,11 +58,19 @@ def with_headings(rows: Sequence[GridRow], titles: BillTitles) -> Iterator[GridR
                     f"heading:{items[0].key}", "heading", titles.block(block), block.heading, detail=detail
                 )
                 yield _with_sums(heading, block.lines)
-            yield from items
+            yield from (item for item in items if item.parts or not item.line.dropped)
         yield from _discounts(own_headings(section, offer), titles)
     yield from _discounts(spanning_headings(sections, offer), titles)
     if rows and all(line.group != "services" or line.dropped for line in offer.lines):
         yield HeadingRow("heading:services", "no-services", titles.default_heading("services"))
+    removed = [replace(row, is_part=True) for row in all_rows(rows) if row.line.dropped and not row.parts]
+    if removed:
+        title = titles.formatter.render(Text("{n:removed item|removed items}", n=len(removed)))
+        yield HeadingRow("heading:removed", "removed", title, parts=tuple(removed))
+
+
+def _are_all_removed(lines: Iterable[OfferLine]) -> bool:
+    return all(line.dropped for line in lines)
 
 
 def _with_sums(heading: HeadingRow, lines: Sequence[OfferLine]) -> HeadingRow:

@@ -73,6 +73,9 @@ class RemedyRow(QWidget):
         self._title.setText(title)
         if self._is_current:
             self._price.setText("\n".join(prices) or tr("at no extra cost"))
+            # The price keeps its room while it is calculated again, so that nothing moves under the pointer.
+            self._price.setMinimumSize(0, 0)
+            self._price.setMinimumSize(self._price.sizeHint())
             set_checked_silently(self._tick, bool(remedy.positions))
         else:
             self._price.setText("…")

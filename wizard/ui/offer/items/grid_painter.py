@@ -103,7 +103,7 @@ class GridPainter(CellEditDelegate):
         painter.save()
         painter.setClipRect(rect, Qt.ClipOperation.IntersectClip)  # The rows of a very long bill are not measured.
         painter.drawStaticText(rect.left() + _indent(row), top, text)
-        if isinstance(row, GridRow) and row.parts:
+        if row.parts:
             painter.setPen(theme.colour("accent"))
             painter.setFont(theme.font(9))
             arrow = "▼" if row.key in self._model.open_keys else "▶"

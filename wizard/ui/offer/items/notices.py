@@ -1,4 +1,4 @@
-"""One notice above the grid, and the others on request."""
+"""One notice below the grid, and the others on request."""
 
 from __future__ import annotations
 
