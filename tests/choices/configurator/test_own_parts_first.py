@@ -34,7 +34,7 @@ def test_another_type_of_drive_is_the_sellers_own_in_the_number_that_keeps_the_c
 def test_a_smaller_size_that_costs_more_names_its_modules():
     deal = deal_of(30, **TWELVE_CHANNELS)
     larger = deal.apply(deal.editor().set("memory_per_node", 2304 * GIB).project).design
-    smaller = deal.apply(deal.editor().step("memory_per_node", -1).project).design
+    smaller = deal.apply(deal.editor().set("memory_per_node", 2048 * GIB).project).design
     assert smaller.price.total_net > larger.price.total_net
     assert "8 × 256 GiB instead of 24 × 96 GiB" in str(explain_dearer_reduction(larger, smaller)).replace("\xa0", " ")
     assert explain_dearer_reduction(smaller, larger) is None
