@@ -280,6 +280,16 @@ def test_servers_that_have_become_too_large_can_be_sized_again():
 
 
 @slow
+def test_size_again_names_a_rule_that_the_smaller_servers_miss():
+    deal = deal_of(150).plus("drives_per_node")
+    change = deal.answer({"workload.groups.0.count": 20}).redesign()
+    earlier = {deviation.rule for deviation in deal.design.deviations}
+    missed = [deviation for deviation in change.design.deviations if deviation.rule not in earlier]
+    assert missed
+    assert all(str(deviation.text) in str(change.details) for deviation in missed)
+
+
+@slow
 def test_fixed_servers_without_a_record_keep_their_size():
     deal = with_node_and_memory(deal_of(30))
     asked = values(deal)

@@ -48,9 +48,11 @@ def _price_smaller_servers(pricer: ChangePricer, offered: Design) -> PricedChang
     priced = pricer.price(Change.to(released, "size-again", SIZE_AGAIN))
     if priced.design is None or not priced.saves(project_rules(project)("choice.suggestion_saving")):
         return None
-    if not _missed_rules(priced.design) <= _missed_rules(offered):
-        return None
     sentences = [Text("A new design with your changes by hand costs less."), summarise_changes(offered, priced.design)]
+    # The changes by hand may make smaller servers miss a rule. That is named, so that the saving is not hidden.
+    sentences += [
+        deviation.text for deviation in priced.design.deviations if deviation.rule not in _missed_rules(offered)
+    ]
     sentences += describe_lost_price(priced, offered)
     sentences += filter(None, [priced.describe_side_changes(shows_topology=True)])
     return replace(priced, details=join_texts(sentences, " "))
