@@ -6,7 +6,7 @@ from decimal import Decimal
 import pytest
 
 from tests.support.days import DAY
-from tests.support.deals import deal_of
+from tests.support.deals import deal_of, vm_groups
 from tests.support.offers.decision_cells import read_column
 from tests.support.offers.options import SIZER
 from wizard.choices.alternatives.alternative_rows import describe_caveat, detail_rows, summary_rows
@@ -79,6 +79,15 @@ def test_each_column_has_the_figures_that_selecting_or_printing_it_gives():
             ticked, _ = with_shown_in_offer(deal.project, (), design, ENGLISH)
             price = next(row for row in compare_options(ticked, SIZER.size, DAY).rows if row.key == "price")
             assert [cell.value for cell in price.cells] == [offered.offer.total_net, design.offer.total_net]
+
+
+def test_full_cores_are_marked_as_a_drawback_of_economy():
+    deal = deal_of(workload__groups=vm_groups((20, 4, 4, 40)), backup__wanted=False)
+    columns = alternatives(deal.project).designs[:2]
+    standard, economy = (read_column(summary_rows(columns), number) for number in range(2))
+    assert economy["Highest utilisation"][0].replace("\xa0", " ").startswith("!Cores 100")
+    assert "No cores are left" in economy["Drawback"][0]
+    assert "No cores are left" not in str(standard)
 
 
 def test_keeping_or_removing_an_option_prints_no_other(found):

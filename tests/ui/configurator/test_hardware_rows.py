@@ -5,8 +5,12 @@ from PySide6.QtWidgets import QPushButton
 
 from tests.support.features import project_with
 from tests.support.offers.configurator import example, size
+from tests.support.ui.at_configurator import open_rows, wait_for_prices
 from tests.support.ui.journey import person, show, show_rows  # noqa: F401 - a fixture
+from tests.support.ui.waiting import wait_while
+from wizard.model.inputs.standard import DESIGN_STANDARDS
 from wizard.model.values.units import GIB
+from wizard.ui.widgets.fields.form import FormField
 
 pytestmark = pytest.mark.slow
 
@@ -15,7 +19,7 @@ def test_existing_servers_have_their_verdict_as_the_reason_and_their_rows_are_ex
     page = show(person, example("server-check"))
     assert page.lead.text().startswith("We keep your 3 servers. Your memory would run out in December")
     card = page.hardware
-    assert (card.fields["memory_per_node"].isEnabled(), card.fields["nodes_per_site"].isEnabled()) == (False, True)
+    assert [key for key, label in card.labels.items() if label.isVisible()] == ["nodes"]
     assert "existing servers" in card.message == card.accessibleDescription()
     assert card.message in page.last_action.details.text()
     assert show(person, example()).hardware.isVisible()
@@ -69,14 +73,49 @@ def test_the_last_action_is_named_with_its_price_and_can_be_undone(person):  # n
     page = show(person, example())
     before = person.session.project
     total_before = person.session.offer_total()
+    steps = page.hardware.step_prices
+    assert wait_while(lambda: steps.pricer.busy)
+    announced = steps.captions["memory_per_node"].lines[1].text()
+    assert announced in page.hardware.fields["memory_per_node"].edit.accessibleDescription()
     person.click(page.hardware.fields["memory_per_node"].plus_button)
     person.wait()
     difference = person.session.offer_total() - total_before
+    assert announced.replace("\xa0", " ") == f"768 GiB: +{difference:,.0f}"
     assert "768 GiB instead of 640 GiB" in page.last_action.text.text().replace("\xa0", " ")
     assert f"+{difference:,.0f}" in page.last_action.text.text()
     person.click(page.last_action.undo_button)
     person.wait()
     assert person.session.project == before
+
+
+@pytest.mark.parametrize("language", ["en", "de"])
+def test_the_standards_keep_their_places(person, language):  # noqa: F811
+    person.session.set_language(language)
+    person.window.resize(1366, 768)
+    person.rest()
+    show(person, example("small-company-ha"))
+
+    def places():
+        buttons = [person.found(QPushButton, f"design-{standard}") for standard in DESIGN_STANDARDS]
+        return [(button.mapTo(person.window, button.rect().topLeft()), button.size()) for button in buttons]
+
+    first = places()
+    for name in ("plus-memory_per_node", "design-economy"):
+        person.click(person.found(QPushButton, name))
+        person.wait()
+        assert places() == first
+        wait_for_prices(person)
+        assert places() == first
+
+
+def test_a_new_array_is_asked_about_only_if_the_design_has_one(person):  # noqa: F811
+    show(person, example())
+    page = open_rows(person)
+    (field,) = (field for field in page.findChildren(FormField) if field.path == "preferences.array")
+    assert not field.isVisible()
+    show(person, example(topology="cluster-shared"))
+    open_rows(person)
+    assert field.isVisible()
 
 
 def test_quick_clicks_add_up_before_the_figures_arrive(person):  # noqa: F811

@@ -60,7 +60,8 @@ def test_the_standards_are_priced_in_the_background_and_shown_side_by_side(open_
     tabs = {standard: person.found(QPushButton, f"design-{standard}") for standard in DESIGN_STANDARDS}
     assert [standard for standard, tab in tabs.items() if tab.isChecked()] == ["standard"]
     assert (tabs["standard"].text(), tabs["performance"].text()[:13]) == ("Standard", "Performance +")
-    assert tabs["economy"].text().startswith("Economy: storage system \N{MINUS SIGN}")
+    assert tabs["economy"].text().startswith("Economy \N{MINUS SIGN}")
+    assert tabs["economy"].text().endswith("\nstorage system")
     assert len({tab.y() for tab in tabs.values()}) == 1
     assert all(str(STANDARD_SUMMARIES[standard]) in tab.toolTip() for standard, tab in tabs.items())
 

@@ -16,7 +16,7 @@ def count_receivers(person: Person) -> dict[tuple[int, str], int]:
     """Count the receivers of each signal of the objects that outlast a rebuild of the window."""
     window = person.window
     session = person.session
-    lasting = [window.exports, window.files, window.tools, session, session.parts_worker]
+    lasting = [window.exports, window.files, window.tools, session]
     counts = {}
     for sender in lasting:
         meta = sender.metaObject()

@@ -1,4 +1,4 @@
-"""The part picker: specifications, reasons why a part is unsuitable, and search by typing."""
+"""The part picker: a short list with prices, and search by typing."""
 
 from __future__ import annotations
 
@@ -18,11 +18,12 @@ from wizard.model.inputs.project import Project
 from wizard.model.parts.catalogue import Part
 from wizard.persistence.catalogues import bundled_catalogue
 from wizard.ui.configurator.part_field import PartField
-from wizard.ui.widgets.fields.part_picker import PartPicker
+from wizard.ui.widgets.fields.part_picker import PartCells, PartPicker
 
 SMALL = "epyc-4245p"
 LARGE = "epyc-9575f"
 OTHER = "xeon-6767p"
+CHANGE = 4
 UNFIT_REASON = "No server takes this processor with these drives, cards and memory."
 
 
@@ -58,14 +59,40 @@ def row_texts(picker: PartPicker) -> list[list[str]]:
     ]
 
 
+def wait_for_all_prices(person: Person, picker: PartPicker) -> None:
+    person.qtbot.waitUntil(lambda: all(row[CHANGE] != "…" for row in row_texts(picker)), timeout=60_000)
+
+
 @pytest.mark.slow
-def test_possible_processors_come_first_and_the_others_have_a_reason(person: Person) -> None:
+def test_prices_arrive_without_moving_a_row_and_come_true(person: Person) -> None:
     picker = open_picker(person, " ")
-    person.qtbot.waitUntil(lambda: row_texts(picker)[-1][-1] == UNFIT_REASON)
-    assert [row[1:3] for row in row_texts(picker)] == [["64", "3.3"], ["64", "2.4"], ["6", "3.9"]]
-    assert row_texts(picker)[0] == ["AMD EPYC 9575F", "64", "3.3", "6,731.00\N{NO-BREAK SPACE}EUR", ""]
-    assert picker.status_label.text() == UNFIT_REASON, "the whole reason of the current one stands below"
+    before = row_texts(picker)
+    assert {row[CHANGE] for row in before} == {"…"}
+    wait_for_all_prices(person, picker)
+    rows = row_texts(picker)
+    assert [row[0] for row in rows] == [row[0] for row in before]
+    assert [row[CHANGE] for row in rows].count("offered") == 1
     assert person.window.screen().availableGeometry().contains(picker.geometry())
+    intel = rows[-1]
+    assert intel[0] == "Intel Xeon 6767P"
+    assert intel[-1].startswith("Needs the ")
+    assert intel[CHANGE] in picker.model.index(len(rows) - 1, 0).data(Qt.ItemDataRole.AccessibleTextRole)
+    total = person.session.offer_total()
+    picker.view.selectRow(len(rows) - 1)
+    QTest.keyClick(picker.view, Qt.Key.Key_Return)
+    person.wait()
+    assert intel[CHANGE] == f"{person.session.offer_total() - total:+,.0f}"
+
+
+@pytest.mark.slow
+def test_a_part_that_only_the_search_finds_gets_its_reason(person: Person) -> None:
+    picker = open_picker(person, " ")
+    wait_for_all_prices(person, picker)
+    assert SMALL not in [part.id for part in picker.model.all_records()]
+    QTest.keyClicks(picker.search_edit, "4245")
+    wait_for_all_prices(person, picker)
+    assert row_texts(picker) == [["AMD EPYC 4245P", "6", "3.9", "", "–", UNFIT_REASON]]
+    assert picker.status_label.text() == UNFIT_REASON
 
 
 @pytest.mark.slow
@@ -81,10 +108,10 @@ def test_search_matches_name_substrings_and_numbers(person: Person, typed: str, 
 
 
 @pytest.mark.slow
-def test_reasons_may_arrive_while_the_search_matches_nothing(person: Person) -> None:
+def test_prices_may_arrive_while_the_search_matches_nothing(person: Person) -> None:
     picker = open_picker(person, "n")
     QTest.keyClicks(picker.search_edit, "othing")
-    picker.show_exclusions({SMALL: None}, done=True)
+    picker.show_cells({SMALL: PartCells("+1")}, PartCells("…"))
     assert picker.status_label.text() == "not found"
 
 

@@ -8,7 +8,7 @@ from wizard.choices.alternatives.budget_range import RECOMMENDED, recommended_ti
 from wizard.choices.alternatives.designs import Alternative
 from wizard.choices.alternatives.topology_prices import describe_trade_offs_of_topology
 from wizard.choices.results.comparison_rows import comparison_rows
-from wizard.choices.results.decision_rows import DecisionRow, Line, decision_rows
+from wizard.choices.results.decision_rows import DecisionRow, Line, decision_rows, full_resources
 from wizard.choices.results.design_limits import describe_limits
 from wizard.engine.search.recommendation import describe_drawback
 from wizard.flow.outcome import budget_shortfall, offered_trade_offs
@@ -101,6 +101,8 @@ def list_drawbacks(column: Alternative, offered: Offer | None) -> list[Text]:
     assessment = column.change.assessment or column.offer.assessment
     design = assessment.chosen or column.offer.sized
     texts = [*design.missed_requirements, *describe_limits(column.offer), describe_drawback(design)]
+    if "cores" in full_resources(design):
+        texts.append(Text("No cores are left for further VMs."))
     if offered is not None:
         texts.append(describe_side_changes(offered.sized, design, shows_topology=True))
         texts.append(column.change.effect_on_hand_changes)

@@ -10,14 +10,12 @@ from datetime import date
 from functools import cached_property, partial
 from typing import Any, Final, NamedTuple
 
-from wizard.checkpoint import with_checkpoints
 from wizard.choices.configurator.hardware_edits import with_fixed_quantities
 from wizard.choices.configurator.keeping import with_hardware
 from wizard.choices.configurator.pin_scope import WHOLE_PROJECT, PinScope, with_pins
 from wizard.choices.configurator.rows import design_values, editable_pins
 from wizard.choices.configurator.topology_sizing import size_for_topology
 from wizard.engine.hardware_changes.change import ChangedHardware, changeable_pins, set_value, step_value
-from wizard.engine.part_search.pin_validation import pinnable_parts
 from wizard.engine.pipeline.inputs import change_context
 from wizard.engine.requirements.context import Context
 from wizard.flow.sizing import Sizer
@@ -194,16 +192,6 @@ class HardwareEditor:
             origin,
             trade_offs,
         )
-
-    def check_parts(self, pin: str) -> Iterator[tuple[str, Text | None]]:
-        """Yield each part that a row can have, with the reason why the design cannot take it, or None."""
-        for part in with_checkpoints(pinnable_parts(self.sizer.catalogue, pin)):
-            try:
-                self.set(pin, part.id)
-            except InputFault as fault:
-                yield part.id, fault.fault
-            else:
-                yield part.id, None
 
     @cached_property
     def _context(self) -> Context:

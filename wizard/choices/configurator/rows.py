@@ -111,13 +111,22 @@ def editable_pins(design: Design | None, scope: PinScope = WHOLE_PROJECT) -> fro
     return changeable_pins(hardware, scope.index_in(hardware)).union(() if hardware.clusters else NODE_PINS)
 
 
+def unused_rows(design: Design | None, scope: PinScope = WHOLE_PROJECT) -> list[HardwareRow]:
+    """Return the rows that cannot be changed. Those of a supplier's configured server still say what is bought."""
+    cluster = shown_cluster(design, scope)
+    shown_pins = editable_pins(design, scope)
+    if cluster is not None and not any(group.owned for group in cluster.groups):
+        shown_pins |= {pin for pin, value in design_values(design, scope).items() if value is not None}
+    return [row for row in HARDWARE_ROWS if shown_pins.isdisjoint(row.pins)]
+
+
 def explain_locked_rows(design: Design | None, scope: PinScope = WHOLE_PROJECT) -> Text | None:
     """Return why the rows of owned or configured servers cannot be changed, and what can be changed instead."""
     if (cluster := shown_cluster(design, scope)) is None:
         return None
     nodes = main_nodes(cluster)
     if nodes.owned:
-        return Text("These are the existing servers. Add a node here, or edit them in Current setup.")
+        return Text("The nodes are the existing servers. Add a node here, or edit them in Current setup.")
     existing = [group for group in cluster.groups if group.owned]
     if any(bought_parts(group) for group in existing):
         return Text("The fields describe the added nodes. Choose another extension in Current setup.")

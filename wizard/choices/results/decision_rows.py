@@ -160,22 +160,31 @@ def _shares(design: Design) -> dict[Resource, Fraction]:
     return {resource: used_share(load.needed, load.there) or Fraction(0) for resource, load in loads.items()}
 
 
+def full_resources(design: Design) -> list[Resource]:
+    """Return the resources whose utilisation is shown as 100 % or more."""
+    if not design.has_nodes:
+        return []
+    return [resource for resource, share in _shares(design).items() if round(share, 2) >= 1]
+
+
 def _fullest(limits: Assessment, design: Design, reference: Design) -> Iterator[Line]:
-    """Yield the fullest resource with its bar, and any other that is above its limit."""
+    """Yield the fullest resource with its bar, and any other that is too full."""
     if not design.has_nodes:
         return
     loads = resource_loads(design)
     shares = _shares(design)
+    # A standard may allow full cores, but they are still a drawback beside a design that has some to spare.
+    only_full_here = set(full_resources(design)) - set(full_resources(reference))
     for rank, resource in enumerate(sorted(shares, key=shares.__getitem__, reverse=True)):
         share = shares[resource]
         label = RESOURCE_LABELS[resource]
         if design.is_fleet:
             label = loads[resource].with_cluster(label)
         text = Text("{name} {share:percent}", name=label, share=round(share, 2))
-        is_above_limit = share > _limit_of(resource, limits)
+        is_too_full = share > _limit_of(resource, limits) or resource in only_full_here
         if rank == 0:
-            yield Line(text, is_above_limit, load=(share, _limit_of(resource, limits)))
-        elif is_above_limit:
+            yield Line(text, is_too_full, load=(share, _limit_of(resource, limits)))
+        elif is_too_full:
             yield Line(text, is_worse=True)
     yield from _fullest_at_standby(design, reference, limits)
 

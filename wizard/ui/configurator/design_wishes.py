@@ -52,9 +52,7 @@ class DesignWishes:
     def show_fields(self, design: Design | None, *, shows_all: bool) -> None:
         """Show the project's values. A field that has just been cleared keeps its place while it has the focus."""
         self._clusters.refresh()
-        # Without VMs, only the user's choice of a topology can call for an array.
-        has_vms = bool(self._array.session.project.workload.groups)
-        may_need_array = has_vms or design is None or design.storage_system is not None
+        may_need_array = design is None or any(cluster.design.storage_system for cluster in design.clusters)
         has_own_prices = not self._array.session.services.sizer().catalogue.indicative
         is_of_use = {self._array.path: may_need_array, self.only_own_parts.path: has_own_prices}
         for field in (self._array, self.only_own_parts, *self._ticks, *self._clusters.fields.values()):

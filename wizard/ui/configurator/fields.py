@@ -9,6 +9,8 @@ from PySide6.QtCore import QEvent, QObject, Qt
 from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import QFrame, QHBoxLayout, QWidget
 
+from wizard.choices.configurator.row_prices import RowPrice
+from wizard.model.values.scales import round_to_whole
 from wizard.model.values.text import Text
 from wizard.ui.configurator.editing import RowEditing
 from wizard.ui.text import i18n
@@ -25,6 +27,12 @@ _LIST_KEYS: Final = {Qt.Key.Key_Up: -1, Qt.Key.Key_Down: 1}
 def row_accessor(editing: RowEditing, pin: str) -> ValueAccessor:
     """Return the accessor of a value of the cluster that the configurator shows."""
     return ValueAccessor(lambda _: editing.values().get(pin), lambda _, value: editing.project_with(pin, value))
+
+
+def format_row_price(price: RowPrice) -> str:
+    """Return what a change in a row adds to the total, also if the hardware is then too small."""
+    difference = price.change.difference_net
+    return "–" if difference is None else tr("{n:+number}", n=round_to_whole(difference))
 
 
 class StepperField(LineField):
@@ -66,6 +74,12 @@ class StepperField(LineField):
     def described_control(self) -> QWidget:
         """Return the line edit."""
         return self.edit
+
+    def describe_steps(self, prices: str) -> None:
+        """Tell screen readers the prices of the next values, because the buttons take no focus."""
+        self._description_parts["steps"] = prices
+        if self.edit.property("invalid") is not True:
+            self._update_accessible_description()
 
     def refresh(self) -> None:
         """Show the value, unless the user has just cleared the field to type another."""

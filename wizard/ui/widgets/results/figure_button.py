@@ -52,6 +52,8 @@ class BudgetBar(QWidget):
 class ElidedLabel(QLabel):
     """A single-line label that yields space to its neighbours and elides its text."""
 
+    elide_mode = Qt.TextElideMode.ElideRight
+
     def minimumSizeHint(self) -> QSize:
         """Request no minimum width."""
         return QSize(0, super().minimumSizeHint().height())
@@ -64,7 +66,7 @@ class ElidedLabel(QLabel):
             return
         painter = QPainter(self)
         painter.setPen(self.palette().color(self.foregroundRole()))
-        elided = self.fontMetrics().elidedText(self.text(), Qt.TextElideMode.ElideRight, self.width())
+        elided = self.fontMetrics().elidedText(self.text(), self.elide_mode, self.width())
         painter.drawText(self.rect(), self.alignment(), elided)
         painter.end()
 

@@ -34,28 +34,37 @@ class LoadBar(QWidget):
 
     @guard_exceptions
     def paintEvent(self, event: QPaintEvent) -> None:
-        """Draw the bar: amber above the limit, red above the capacity."""
-        today, planned, limit = self.shares
+        """Draw the bar."""
         painter = QPainter(self)
-        width = self.width() - 2
-        top = (_MARK_HEIGHT - _BAR_HEIGHT) / 2
-        painter.setRenderHint(QPainter.RenderHint.Antialiasing)
-        painter.setPen(Qt.PenStyle.NoPen)
-        role = "accent"
-        if planned > 1:
-            role = "red"
-        elif planned > limit:
-            role = "amber"
-        colour = theme.colour(role)
-        track = (1, theme.colour("copies"), 1.0)
-        for share, brush, opacity in (track, (planned, colour, 0.4), (today, colour, 1.0)):
-            painter.setOpacity(opacity)
-            painter.setBrush(brush)
-            painter.drawRoundedRect(QRectF(0, top, width * float(min(share, 1)), _BAR_HEIGHT), 4, 4)
-        if self._marks_limit:
-            painter.setBrush(theme.colour("ink"))
-            painter.drawRect(QRectF(width * float(limit), 0, 2, _MARK_HEIGHT))
+        draw_load_bar(painter, QRectF(self.rect()), self.shares, marks_limit=self._marks_limit)
         painter.end()
+
+
+def draw_load_bar(
+    painter: QPainter, rect: QRectF, shares: tuple[Fraction, Fraction, Fraction], *, marks_limit: bool
+) -> None:
+    """Draw today's share and the planned one: amber above the limit, red above the capacity."""
+    today, planned, limit = shares
+    width = rect.width() - 2
+    top = rect.center().y() - _BAR_HEIGHT / 2
+    painter.save()
+    painter.setRenderHint(QPainter.RenderHint.Antialiasing)
+    painter.setPen(Qt.PenStyle.NoPen)
+    role = "accent"
+    if planned > 1:
+        role = "red"
+    elif planned > limit:
+        role = "amber"
+    colour = theme.colour(role)
+    track = (1, theme.colour("copies"), 1.0)
+    for share, brush, opacity in (track, (planned, colour, 0.4), (today, colour, 1.0)):
+        painter.setOpacity(opacity)
+        painter.setBrush(brush)
+        painter.drawRoundedRect(QRectF(rect.left(), top, width * float(min(share, 1)), _BAR_HEIGHT), 4, 4)
+    if marks_limit:
+        painter.setBrush(theme.colour("ink"))
+        painter.drawRect(QRectF(rect.left() + width * float(limit), rect.top(), 2, rect.height()))
+    painter.restore()
 
 
 def format_load(load: Load, key: str, language: Language) -> str:
