@@ -32,7 +32,7 @@ def test_a_pinned_manufacturer_applies_to_the_tie_breaker():
 
 def test_locked_rows_are_explained():
     project = example("server-check")
-    assert "These are the existing servers" in str(explain_locked_rows(size(project).chosen))
+    assert "The nodes are the existing servers" in str(explain_locked_rows(size(project).chosen))
     assert explain_locked_rows(size(example()).chosen) is None
 
 
