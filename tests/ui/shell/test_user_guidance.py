@@ -152,12 +152,11 @@ def test_the_configurator_does_not_move_when_further_prices_arrive(open_window: 
     page = configurator(person)
     tab = person.found(QPushButton, "design-performance")
     person.rest()
-    # The standards' own row narrows if two of them turn out to be equal.
     before = page.columns.geometry(), page.views.row.pos()
     assert tab.text() == "Performance …"
     release.set()
     wait_for_prices(person)
-    assert tab.accessibleName() == "Performance, 155,837"
+    assert tab.accessibleName() == "Performance, 155,837, same hardware"
     assert (page.columns.geometry(), page.views.row.pos()) == before
 
 

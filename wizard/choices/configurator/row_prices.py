@@ -11,8 +11,9 @@ from typing import Any, Final
 from wizard.checkpoint import with_checkpoints
 from wizard.choices.configurator.editor import EditState, HardwareEditor
 from wizard.choices.configurator.pin_scope import PinScope
-from wizard.choices.configurator.rows import brief_part_name, design_values, shown_site
+from wizard.choices.configurator.rows import brief_part_name, design_values, shown_cluster, shown_site
 from wizard.model.labels.names import join_texts, join_with_and, short_part_name
+from wizard.model.labels.pin_table import main_nodes
 from wizard.model.results.change_pricing import Change, ChangePricer, PricedChange
 from wizard.model.results.design import Design
 from wizard.model.results.loads import Resource, resource_loads, used_share
@@ -59,12 +60,16 @@ class RowPrice:
     def _describe_other_parts(self) -> Text | None:
         if self.design is None or self.change.basis is None:
             return None
-        before = design_values(self.change.basis.assessment.chosen, self.scope)
+        offered = self.change.basis.assessment.chosen
+        clusters = (shown_cluster(design, self.scope) for design in (offered, self.design))
+        if any(cluster is None or main_nodes(cluster).owned for cluster in clusters):
+            return None  # No part of an existing server follows a change.
+        before = design_values(offered, self.scope)
         after = design_values(self.design, self.scope)
         changed = {pin for pin, value in after.items() if pin != self.pin and before.get(pin) not in (None, value)}
         parts = self.design.configuration.parts()
         names = []
-        if changed & {"cpu", "sockets"}:
+        if changed & {"cpu", "sockets"} and "cpu" in after:
             names.append(Text("{n} × {part}", n=after["sockets"], part=short_part_name(parts[after["cpu"]])))
         if "memory_per_node" in changed:
             names.append(Text("{size:size}", size=after["memory_per_node"]))

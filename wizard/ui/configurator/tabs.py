@@ -96,7 +96,7 @@ class DesignTabs(QWidget):
                 details += [_format_total(self._assessment), _remark_on(self._assessment)]
             elif is_repeated:
                 note = tr("same hardware")
-                details.append(note)
+                details += [_format_total(priced.assessment) if priced else "", note]
             elif priced is None:
                 price = "…"
             else:

@@ -127,7 +127,7 @@ class PartPicker(QFrame):
         self._parts = parts
         self._shortlist = shortlist
         self._formatter = formatter
-        self.search_edit.setPlaceholderText(tr("Search all {n:number} parts by name or number", n=len(parts)))
+        self.search_edit.setPlaceholderText(tr("Search all parts by name or number"))
         self.model = PartPickerModel(self._create_columns(), self)
         self.model.cells_of = self._cells_of
         self.view.setModel(self.model)
