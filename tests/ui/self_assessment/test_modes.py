@@ -318,6 +318,7 @@ def test_every_parameter_can_be_reached_in_expert_mode(open_window: OpenWindow) 
         "existing.servers.core_share",
         "existing.ceph_pools.",
         "existing.replication",
+        "existing.spare_",  # segments of Hardware reuse
         "preferences.ups_model",  # picked under “+ Add item”
         "existing.storage_used",
         "existing.storage_fill_percent",

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from fractions import Fraction
@@ -21,6 +20,7 @@ from wizard.model.labels.names import (
     short_part_name,
     site_label,
 )
+from wizard.model.labels.part_kinds import model_name
 from wizard.model.labels.pin_table import backup_values, hardware_values, main_nodes
 from wizard.model.parts.catalogue import OPTION_TYPES, Cpu, Drive, Gpu, Part, Platform, Switch
 from wizard.model.parts.configuration import ClusterConfiguration
@@ -58,10 +58,6 @@ HARDWARE_ROWS: Final = (
     HardwareRow("switches", Text("Model"), ("switch",)),
     HardwareRow("backup", Text("Backup server"), BACKUP_PINS),
 )
-
-
-_DESCRIPTION: Final = re.compile(r"( class\b|,| \().*")
-"""What follows the model in a part's name: “, 12x 3.5in” in “SR655 V3, 12x 3.5in”."""
 
 
 def shown_cluster(design: Design | None, scope: PinScope = WHOLE_PROJECT) -> ClusterConfiguration | None:
@@ -176,7 +172,7 @@ def brief_part_name(part: Part, *, with_vendor: bool = False, is_alone: bool = T
     figures = ports and Text("{n} × {gbps} Gbit/s", n=ports.count, gbps=ports.gbps)
     if part.vendor == "generic" and not part.sold_as and figures:
         return figures
-    model = Text("{name}", name=_DESCRIPTION.sub("", part.full_name if with_vendor else short_part_name(part)))
+    model = Text("{name}", name=model_name(part.full_name if with_vendor else short_part_name(part)))
     return Text("{name}, {detail}", name=model, detail=figures) if figures else model
 
 
