@@ -26,12 +26,14 @@ from wizard.choices.configurator.manufacturer import PricedManufacturer
 from wizard.choices.configurator.pin_scope import PinScope, with_part_reset
 from wizard.choices.configurator.tabs import design_tabs
 from wizard.choices.current_setup.hardware_ways import reusable_clusters
+from wizard.choices.current_setup.switches import SwitchPorts, price_speed
 from wizard.choices.current_setup.way_facts import describe_way
 from wizard.choices.current_setup.way_prices import price_way, way_change
 from wizard.choices.fixes.upgrades import EQUAL_NODE
 from wizard.choices.purchases import price_purchase
 from wizard.choices.results.options import keep_option, select_option
 from wizard.cli import main
+from wizard.flow.outcome import count_new_switches
 from wizard.model.inputs.hand_changes import HandChange
 from wizard.model.inputs.project import Project
 from wizard.model.parts.configuration import storage_family
@@ -372,3 +374,31 @@ def test_much_memory_gets_the_server_that_needs_no_far_dearer_modules():
     deal = Deal(project, sizer)
     assert values(deal)["memory_per_node"] == 1024 * GIB
     assert deal.total < Deal(project, unguarded).total
+
+
+@pytest.mark.slow
+def test_slow_switches_cost_the_same_before_and_after_a_change_by_hand():
+    slow = SwitchPorts(1)
+    first = deal_of(60)
+    assert first.design.topology == "hci-ceph-mesh"
+    first.apply(price_speed(first.pricer, slow).project).plus("memory_per_node")
+    last = deal_of(60).plus("memory_per_node")
+    last.apply(price_speed(last.pricer, slow).project)
+    assert count_new_switches(last.design) == count_new_switches(first.design) > 0
+
+
+def test_smaller_drives_come_in_the_number_that_the_data_needs():
+    deal = deal_of(60)
+    (pool,) = deal.hardware.clusters[0].groups[0].pools
+    drive = pool.drives[0].part
+    smaller = max(
+        (
+            other
+            for other in deal.sizer.catalogue.drives
+            if other.kind == drive.kind and 2 * other.bytes <= 1.01 * drive.bytes
+        ),
+        key=lambda other: other.bytes,
+    )
+    (changed,) = deal.set("drive", smaller.id).hardware.clusters[0].groups[0].pools
+    assert (changed.drives[0].part.id, deal.design.blockers) == (smaller.id, ())
+    assert pool.drive_count < changed.drive_count <= 2 * pool.drive_count

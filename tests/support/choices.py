@@ -14,6 +14,7 @@ from wizard.choices.budget.budget_ways import find_ways_out
 from wizard.choices.current_setup.choices import with_basis
 from wizard.choices.current_setup.hardware_ways import reusable_clusters
 from wizard.choices.current_setup.prices import today_prices
+from wizard.choices.current_setup.reuse_questions import price_answers as price_reuse
 from wizard.choices.current_setup.switches import SwitchPorts, price_speeds
 from wizard.choices.current_setup.upgrade_prices import price_upgrade_options
 from wizard.choices.current_setup.way_prices import way_change
@@ -96,6 +97,9 @@ def today_choices(deal):
     for cluster in reusable_clusters(deal.project)[:1]:
         steps = today_prices(deal.pricer.project, deal.sizer.size, DAY, ENGLISH, cluster)
         *_, prices = takewhile(lambda prices: not prices.switches, steps)
+        nodes = [] if deal.project.existing.keep_nodes else ["nodes"]
+        for answer, price in price_reuse(deal.pricer, reusable_clusters(deal.project), nodes):
+            choices.append(Choice("today", answer.key, price.change.project, price.way.total_net, price.change))
         for way, price in prices.ways.items():
             change = way_change(cluster, way)
             choices.append(Choice("today", str(change.title), change.apply(deal.project), price.total_net))
@@ -110,7 +114,7 @@ def today_choices(deal):
 def switch_choices(deal):
     *_, prices = price_speeds(deal.pricer)
     return [
-        Choice("today", f"Switches: {ports.label}", ports.as_change().apply(deal.project), change.total_net, change)
+        Choice("today", f"Switches: {ports.label}", change.project, change.total_net, change)
         for ports, change in prices.items()
         if ports != SwitchPorts.of(deal.project)
     ]

@@ -3,11 +3,15 @@
 import pytest
 
 from tests.support.deals import Deal, deal_of
+from tests.support.documents.reading import pdf_pages
 from wizard.choices.current_setup.hardware_ways import reusable_clusters
 from wizard.choices.current_setup.reuse_questions import price_answer, price_answers, reuse_questions
 from wizard.choices.current_setup.reuse_words import answer_title, describe_gaps, describe_unpriced
+from wizard.choices.sites.site_choices import row_change
+from wizard.documents.pdf.document import pdf
 from wizard.model.inputs.project import ExternalStorage
 from wizard.model.parts.servers import Server, ServerDrives
+from wizard.model.values.text import ENGLISH
 from wizard.model.values.units import GIB
 
 TB = 10**12
@@ -136,3 +140,18 @@ def test_a_spare_server_replaces_the_witness_where_one_is_needed():
 def test_new_nodes_beside_a_lone_host_get_storage():
     design = click(deal_with_hosts(1), "nodes-1").design
     assert (design.retained_nodes, design.node_count > 1, design.storage.specified) == (1, True, True)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("key", "sentences"),
+    [
+        ("spare-witness", ("becomes the witness.", "Witness One of your present servers")),
+        ("spare-backup", ("becomes the backup server.", "drives for your backup server")),
+    ],
+)
+def test_the_offer_for_two_rooms_says_what_the_spare_server_does(key, sentences):
+    deal = deal_with_hosts(guests=10)
+    click(deal.apply(row_change("pair", ENGLISH).apply(deal.project)), key)
+    text = " ".join(" ".join(pdf_pages(pdf(deal.offer, ENGLISH, edition="offer"))).split())
+    assert [sentence for sentence in sentences if sentence not in text] == []

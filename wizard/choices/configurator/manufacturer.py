@@ -40,7 +40,7 @@ def _choose(maker: str | None, assessment: Assessment | None, catalogue: Catalog
         return chosen
     design = assessment.chosen
     hardware = offered_hardware(design)
-    chosen = release_parts(chosen, _following_servers(project, maker, design))
+    chosen = release_parts(chosen, following_servers(project, maker, design))
     staying = _staying_parts(project, maker, assessment)
     if not staying:
         return chosen
@@ -50,8 +50,8 @@ def _choose(maker: str | None, assessment: Assessment | None, catalogue: Catalog
     return release_parts(kept, (part for part in others if part.at(project.main_cluster) not in fixed))
 
 
-def _following_servers(project: Project, maker: str | None, design: Design) -> set[DesignPart]:
-    """Return the fixed nodes that are sized again for a manufacturer."""
+def following_servers(project: Project, maker: str | None, design: Design) -> set[DesignPart]:
+    """Return the fixed nodes that are sized again for a manufacturer; without one, all that may be."""
     hardware = offered_hardware(design)
     replaceable = set(replaceable_servers(project, hardware))
     nodes = (servers for servers in new_servers(hardware) if servers.role == "compute")

@@ -132,6 +132,7 @@ class PartList:
         """Return the cheapest servers that take as many cores and as much memory, of several manufacturers."""
         servers = [server for server in self._preferred_first(Platform) if "compute" in server.roles]
         listed = [offered]
+        cents = {offered.id: 0}
         for server in servers:
             if len(listed) == _SERVERS:
                 break
@@ -142,7 +143,8 @@ class PartList:
             built = self._nodes_with("platform", server)
             if built is not None and built.cores >= nodes.cores and built.memory_bytes >= nodes.memory_bytes:
                 listed.append(server)
-        return listed
+                cents[server.id] = sum(component.count * component.part.cents for component in built.components())
+        return sorted(listed, key=lambda server: cents[server.id])
 
 
 def _first_of_each[PartT: Part](parts: Iterable[PartT], key: Callable[[PartT], object]) -> list[PartT]:

@@ -9,7 +9,7 @@ from functools import partial
 
 from wizard.choices.current_setup.choices import unpriced_bases, with_basis
 from wizard.choices.current_setup.hardware_ways import PlannedCluster, has_reuse_rows, reusable_clusters
-from wizard.choices.current_setup.reuse_questions import ReusePrice, price_answers
+from wizard.choices.current_setup.reuse_questions import SUBJECT_LABELS, ReusePrice, Subject, price_answers
 from wizard.choices.current_setup.switches import SwitchPrices, price_speeds
 from wizard.choices.current_setup.way_prices import WayPrice, price_way
 from wizard.engine.explore.design_summary import summarise_design
@@ -50,7 +50,10 @@ def today_prices(
             price = price_way(project, cluster, way, size, on)
             yield (prices := replace(prices, ways={**prices.ways, way: price}))
     pricer = ChangePricer(project, size(project, on, depth="design"), size, on)
-    for answer, answer_price in price_answers(pricer, clusters):
+    # Kept servers take about a second for each price. Unless they are kept already, all other prices are quicker.
+    last: tuple[Subject, ...] = () if project.existing.keep_nodes else ("nodes",)
+    first = [subject for subject in reversed(SUBJECT_LABELS) if subject not in last]
+    for answer, answer_price in price_answers(pricer, clusters, first):
         yield (prices := replace(prices, answers={**prices.answers, answer.key: answer_price}))
     for option, change in price_bases(pricer, language):
         prices = replace(prices, bases={**prices.bases, option.basis: option})
@@ -58,7 +61,9 @@ def today_prices(
             prices = replace(prices, side_changes={**prices.side_changes, option.basis: change.describe_side_changes()})
         yield prices
     for switches in price_speeds(pricer):
-        yield replace(prices, switches=switches)
+        yield (prices := replace(prices, switches=switches))
+    for answer, answer_price in price_answers(pricer, clusters, last):
+        yield (prices := replace(prices, answers={**prices.answers, answer.key: answer_price}))
 
 
 def price_bases(pricer: ChangePricer, language: Language) -> Iterator[tuple[BasisOption, PricedChange]]:

@@ -185,9 +185,12 @@ def _with_spare(pricer: ChangePricer, before: SpareRole | None, after: SpareRole
     return with_answer(project, _SPARE_PATH, after)
 
 
-def price_answers(pricer: ChangePricer, clusters: Sequence[PlannedCluster]) -> Iterator[tuple[ReuseAnswer, ReusePrice]]:
-    """Yield the price of each answer that is not chosen."""
-    for question in reuse_questions(pricer.project, clusters):
+def price_answers(
+    pricer: ChangePricer, clusters: Sequence[PlannedCluster], subjects: Sequence[Subject] = tuple(SUBJECT_LABELS)
+) -> Iterator[tuple[ReuseAnswer, ReusePrice]]:
+    """Yield the price of each answer that is not chosen, in the order of some subjects."""
+    questions = {question.subject: question for question in reuse_questions(pricer.project, clusters)}
+    for question in (questions[subject] for subject in subjects if subject in questions):
         for answer in question.answers:
             if answer.key == question.chosen:
                 continue

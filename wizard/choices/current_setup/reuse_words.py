@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from wizard.choices.current_setup.reuse_questions import ReuseAnswer, ReusePrice
 from wizard.model.inputs.project import Project
-from wizard.model.inputs.spare_server import spare_role
 from wizard.model.labels.names import join_texts, join_with_and
 from wizard.model.results.design import Design
 from wizard.model.results.hand_changes import describe_resting
+from wizard.model.results.spare_server import used_spare_role
 from wizard.model.values.text import Text
 
 
@@ -24,16 +24,15 @@ def describe_unpriced(answer: ReuseAnswer, price: ReusePrice) -> Text | None:
     design = price.way.design
     if design is None:
         return Text("costs more") if price.way.loses_on_price else Text("does not fit")
-    has_witness = any(cluster.design.quorum.qdevice for cluster in design.clusters)
-    if answer.key == "spare-witness" and not has_witness:
+    if answer.key == "spare-witness" and used_spare_role(price.change.project, design) is None:
         return Text("not needed")
     return None
 
 
 def describe_spare_server(project: Project, design: Design) -> Text | None:
     """Return what the spare server does in a design, and what it gets for that."""
-    role = spare_role(project)
-    if role == "witness" and design.needs_customers_qdevice:
+    role = used_spare_role(project, design)
+    if role == "witness":
         return Text("A spare server as the witness")
     backup = design.outside_backup
     if role != "backup" or backup is None:

@@ -7,6 +7,7 @@ from decimal import Decimal
 from fractions import Fraction
 from typing import Final, NamedTuple
 
+from wizard.choices.configurator.manufacturer import following_servers
 from wizard.flow.outcome import count_new_switches
 from wizard.model.inputs.project import Project, TenGigabitConnector
 from wizard.model.labels.field_table import FIELDS
@@ -18,6 +19,7 @@ from wizard.model.results.ports import OTHER_CONNECTOR_KEY, SLOW_VM_NETWORK_KEYS
 from wizard.model.values.judgement import Level
 from wizard.model.values.sentence import Sentence
 from wizard.model.values.text import Text
+from wizard.project.stored_hardware import release_parts
 
 
 class SwitchPorts(NamedTuple):
@@ -69,8 +71,28 @@ def price_speeds(pricer: ChangePricer) -> Iterator[SwitchPrices]:
     prices: SwitchPrices = {selected: pricer.price(unchanged)}
     for ports in USUAL_PORTS:
         if ports != selected:
-            prices = {**prices, ports: pricer.price(ports.as_change())}
+            prices = {**prices, ports: price_speed(pricer, ports)}
             yield prices
+
+
+def price_speed(pricer: ChangePricer, ports: SwitchPorts) -> PricedChange:
+    """Price a speed. Servers that were changed by hand are sized again, with those changes, if it is too slow."""
+    change = ports.as_change()
+    priced = pricer.price(change)
+    offered = pricer.assessment.chosen
+    if offered is None or not _has_slow_vm_network(priced):
+        return priced
+    servers = following_servers(pricer.project, None, offered)
+    if not servers:
+        return priced
+    released = pricer.price(Change.to(release_parts(priced.project, servers), change.key, change.title))
+    return priced if released.design is None or _has_slow_vm_network(released) else released
+
+
+def _has_slow_vm_network(change: PricedChange) -> bool:
+    findings = () if change.design is None else change.design.findings
+    causes = (cause for finding in findings for cause in finding.causes)
+    return any(cause.level is Level.WARNING and cause.key in SLOW_VM_NETWORK_KEYS for cause in causes)
 
 
 def describe_selected_speed(ports: SwitchPorts, design: Design, prices: SwitchPrices) -> Iterator[Sentence]:

@@ -8,7 +8,7 @@ from fractions import Fraction
 from typing import Final, Literal, NamedTuple
 
 from wizard.choices.redesign import describe_lost_price
-from wizard.choices.sites.room_pair import PAIR_TITLE
+from wizard.choices.sites.room_pair import PAIR_TITLE, is_pair
 from wizard.choices.sites.site_choices import ROOM_ROWS, STANDBY_ROWS, RowKey, RowPrice
 from wizard.choices.sites.site_savings import has_offsite_backup
 from wizard.flow.outcome import budget_shortfall, has_room_for_standard, main_site_design, offered_trade_offs
@@ -92,7 +92,9 @@ def describe_other_changes(key: RowKey, price: RowPrice) -> Text | None:
     spans_sites = bool(before.failover_rooms or change.design.failover_rooms)
     was_mirrored = before.standby is not None and before.standby.method != "backup-sync"
     shown_roles: list[ClusterRole] = ["standby"]
-    names_topology = key == "pair" or (key == "rooms" and bool(before.failover_rooms))
+    # A line on every other row would move the pair's row away from the pointer that has just chosen it.
+    leaves_pair = change.basis is not None and is_pair(change.basis.project, before)
+    names_topology = key == "pair" or leaves_pair
     if names_topology or (keeps_storage and (spans_sites or was_mirrored or key == "mirror")):
         shown_roles.append("main")
     side_changes = describe_side_changes(before, change.design, shown_roles=shown_roles)

@@ -225,7 +225,7 @@ def _dispatch(edit: ClusterEdit, pin: str, value: Any) -> ClusterEdit:
     if pin == "gpu":
         return set_gpu(edit, _part(value, Gpu, context))
     if pin == "drive":
-        return drives.set_drive(edit, _part(value, Drive, context))
+        return drives.set_sufficient_drives(edit, _part(value, Drive, context))
     if pin in ("cpu", "sockets") and cpus is not None:
         if pin == "sockets" and value < 1:
             raise InputFault(Text("A server needs at least 1 processor."))

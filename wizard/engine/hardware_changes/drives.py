@@ -9,6 +9,7 @@ from wizard.engine.cluster.shape import StorageKind
 from wizard.engine.completion.pools import resize_pool
 from wizard.engine.hardware_changes.cluster_edit import ClusterEdit
 from wizard.engine.hardware_changes.machines import fit_nodes
+from wizard.engine.storage.pool_capacity import pool_capacities
 from wizard.engine.topologies import SPEC_BY_TOPOLOGY, erasure
 from wizard.engine.upgrade_search.inventory import largest_layout
 from wizard.model.labels.names import TOPOLOGY_LABELS
@@ -86,6 +87,26 @@ def set_drive(edit: ClusterEdit, drive: Drive) -> ClusterEdit:
     else:
         changed = largest_layout(edit.resolved.shape.storage, medium, drives, edit.context, uses_all=True)
     return _with_pool(edit, pool, changed, "drive")
+
+
+def set_sufficient_drives(edit: ClusterEdit, drive: Drive) -> ClusterEdit:
+    """Return the nodes with another model, and with more of it if the data would otherwise no longer fit."""
+    changed = set_drive(edit, drive)
+    if _lacks_capacity(edit):
+        return changed
+    medium: StorageMedium = "disk" if drive.kind == "hdd" else "flash"
+    grown = changed
+    try:
+        while _lacks_capacity(grown):
+            grown = set_drive_count(grown, next(drive_steps(grown, 1, medium)), medium)
+    except InputFault:  # No number of them fits, which the design reports.
+        return changed
+    return grown if grown.nodes.chassis == changed.nodes.chassis else changed
+
+
+def _lacks_capacity(edit: ClusterEdit) -> bool:
+    pools = pool_capacities(edit.resolved, edit.context)
+    return pools is not None and bool(pools.shortfall(edit.context.demand))
 
 
 def set_drive_kind(edit: ClusterEdit, kind: str) -> ClusterEdit:

@@ -10,10 +10,11 @@ from PySide6.QtWidgets import QHBoxLayout, QVBoxLayout, QWidget
 from wizard.choices.current_setup.hardware_ways import PlannedCluster
 from wizard.choices.current_setup.reuse_words import describe_gaps, describe_spare_server
 from wizard.choices.current_setup.way_facts import describe_way, way_hardware
-from wizard.choices.current_setup.way_prices import WayPrice
+from wizard.choices.current_setup.way_prices import WayPrice, design_of
 from wizard.documents.drawings.equipment import equipment_scene
 from wizard.model.inputs.project import Project
 from wizard.model.labels.names import join_texts
+from wizard.model.results.design import Design
 from wizard.ui.text.i18n import localise, tr
 from wizard.ui.widgets.base import create_label, set_style_property, show_text
 from wizard.ui.widgets.graphics.drawing import Pictogram
@@ -47,19 +48,22 @@ class ReuseResult(QWidget):
         self.facts.setText("…")
         show_text(self.gaps, "")
 
-    def show_design(self, project: Project, cluster: PlannedCluster, price: WayPrice) -> None:
-        """Show the cluster's design, or why its answers give none."""
-        self._picture.show_scene(equipment_scene(*way_hardware(cluster, cluster.way, price)))
+    def show_design(self, project: Project, cluster: PlannedCluster, price: WayPrice, offered: Design | None) -> None:
+        """Show the cluster's design. If the offer cannot follow the answers, show its own design, and say why."""
+        gaps = [price.obstacle]
+        if price.design is None and offered is not None:
+            price = WayPrice(design=design_of(cluster, offered, project))
         design = price.design
-        facts = [describe_way(cluster, cluster.way, price)]
-        gaps = ""
-        remark = ""
-        if design is not None:
-            facts.append(describe_spare_server(project, design))
-            gaps = localise(describe_gaps(project, design))
-            if any(not change.is_taken_back for change in project.hand_changes):
-                remark = tr("Your changes by hand apply.")
-        self.facts.setText(localise(join_texts(filter(None, facts), " · ")))
-        set_style_property(self.facts, "level", "warning" if design is None else "")
-        show_text(self.gaps, gaps or remark)
-        set_style_property(self.gaps, "level", "warning" if gaps else "")
+        if design is None:
+            self.clear()
+            self.facts.setText(tr("no design"))
+        else:
+            self._picture.show_scene(equipment_scene(*way_hardware(cluster, cluster.way, price)))
+            facts = (describe_way(cluster, cluster.way, price), describe_spare_server(project, design))
+            self.facts.setText(localise(join_texts(filter(None, facts), " · ")))
+            gaps.append(describe_gaps(project, design))
+        warning = " ".join(localise(gap) for gap in gaps if gap is not None)
+        has_hand_changes = any(not change.is_taken_back for change in project.hand_changes)
+        remark = tr("Your changes by hand apply.") if has_hand_changes else ""
+        show_text(self.gaps, warning or remark)
+        set_style_property(self.gaps, "level", "warning" if warning else "")

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import replace
+from functools import partial
 from typing import Final
 
 from PySide6.QtCore import Qt
@@ -17,6 +18,7 @@ from wizard.choices.current_setup.switches import (
     SwitchPrices,
     describe_priced_speed,
     describe_selected_speed,
+    price_speed,
 )
 from wizard.flow.outcome import offered_solution
 from wizard.model.values.text import Text
@@ -121,10 +123,17 @@ class ExistingSwitches(QFrame):
         self.segments.buttons[key].setFocus()  # A screen reader toggles it while the focus is still in a field.
         session.rejected_inputs.drop(SPEED_PATH)
         if key != _OTHER and _PORTS[key] != SwitchPorts.of(session.project):
-            change = _PORTS[key].as_change()
-            session.end_edit()
-            session.apply_change(change.apply(session.project), change.title)
+            self._apply(_PORTS[key])
         self.refresh()
+
+    def _apply(self, ports: SwitchPorts) -> None:
+        session = self._session
+        if session.project.has_fixed_servers:  # Only a sizing shows whether they work with these switches.
+            session.choose(partial(price_speed, ports=ports), self._prices.get(ports))
+            return
+        change = ports.as_change()
+        session.end_edit()
+        session.apply_change(change.apply(session.project), change.title)
 
     def _place_segments(self) -> None:
         is_one_row = self.width() >= _MIN_WIDTH_FOR_ONE_ROW

@@ -12,6 +12,7 @@ from wizard.choices.current_setup.prices import TodayPrices
 from wizard.choices.current_setup.verdict import describe_verdict
 from wizard.choices.current_setup.way_facts import describe_way, way_hardware, way_title
 from wizard.documents.drawings.equipment import equipment_scene
+from wizard.flow.outcome import offered_solution
 from wizard.inventory.places import Place
 from wizard.model.inputs.stored_inventory import HardwareWay
 from wizard.model.values.text import Text
@@ -113,7 +114,8 @@ class HardwareWays(DecisionCard):
             return
         if has_reuse_rows(self._clusters):
             if cluster.way in prices.ways:
-                self.result.show_design(self._session.project, cluster, prices.ways[cluster.way])
+                offered = offered_solution(self._session.assessment)
+                self.result.show_design(self._session.project, cluster, prices.ways[cluster.way], offered)
             return
         for way in cluster.ways:
             self._show_way(cluster, way, prices)

@@ -21,6 +21,7 @@ from wizard.model.results.backup_facts import BackupFacts
 from wizard.model.results.bill import SERVER_COUNTS, ServerRole
 from wizard.model.results.deal_facts import DealFacts, Service
 from wizard.model.results.gpu import is_gpu_licence
+from wizard.model.results.spare_server import used_spare_role
 from wizard.model.sales.bill_sections import bill_sections
 from wizard.model.sales.earlier_promises import was_sent_with_rack, was_sent_with_training
 from wizard.model.sales.offer import PACKAGE_HEADING, Offer, OfferLine, except_listed_items
@@ -148,6 +149,9 @@ def _describe_hardware(source: DocumentSource) -> Text:
     texts += (text.filled(n=devices[kind]) for kind, text in _DEVICE_COUNTS.items() if devices[kind])
     if has_additions:
         texts.append(Text("parts for your servers"))
+    outside = source.offer.design.outside_backup
+    if outside is not None and outside.spare_server_drives:
+        texts.append(Text("drives for your backup server"))
     if not texts:
         return Text("The machines and parts in the bill of materials")
     return Text("{text:title}", text=join_with_and(texts))
@@ -190,6 +194,8 @@ def excluded_items(source: DocumentSource) -> Iterator[Text]:
         yield Text("Proxmox support, other than the forum")
     if backup.product:
         yield customer_backup_label(backup.product)
+    elif used_spare_role(source.offer.project, source.offer.design) == "backup":
+        yield Text("Drive trays, a controller and boot drives for your backup server")
     elif backup.kind == "own-machine":
         yield Text("The machine for the backups")
     elif backup.kind == "provider":

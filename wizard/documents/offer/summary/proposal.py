@@ -19,11 +19,17 @@ from wizard.model.labels.names import HYPERVISOR_NAMES, join_texts, join_with_an
 from wizard.model.results.current_clusters import current_clusters, plan_changes
 from wizard.model.results.deal_facts import Service
 from wizard.model.results.estate import project_estate
+from wizard.model.results.spare_server import used_spare_role
 from wizard.model.sales.offer import Offer
 from wizard.model.sales.offer_facts import offer_facts
 from wizard.model.values.text import Text
 
 _MAX_PARAGRAPHS: Final = 2
+
+_SPARE_SERVER_SENTENCES = {
+    "backup": Text("One server that no longer runs VMs becomes the backup server."),
+    "witness": Text("One server that no longer runs VMs becomes the witness."),
+}
 
 
 def proposal_blocks(source: DocumentSource, crowding: Crowding) -> Iterator[Block]:
@@ -122,6 +128,8 @@ def describe_proposal(offer: Offer) -> Iterator[Text]:
     else:
         text = Text("We propose {system}.")
     yield text.filled(system=describe_system(facts), n=hosts, platform=platform or "")
+    if (role := used_spare_role(offer.project, offer.design)) is not None:
+        yield _SPARE_SERVER_SENTENCES[role]
     if facts.standby_servers:
         text = Text("{n:more server stands by|more servers stand by} at another site, so {total} can run VMs.")
         total = Text("{n:server|servers}", n=facts.standby_servers + facts.servers)

@@ -36,7 +36,6 @@ from wizard.documents.wording.locations import (
     location_title,
 )
 from wizard.documents.wording.ups import describe_connection, locations_with_ups
-from wizard.model.inputs.spare_server import spare_role
 from wizard.model.labels.names import (
     abbreviate_names,
 )
@@ -44,6 +43,7 @@ from wizard.model.labels.site_phrases import at_site
 from wizard.model.results.findings import SITE_LINKS_RULE, Finding
 from wizard.model.results.location import OFF_SITE, THIRD_SITE, Location, mbps_between
 from wizard.model.results.ports import ASSUMED_CONNECTOR_KEY, FREE_PORTS_KEY
+from wizard.model.results.spare_server import used_spare_role
 from wizard.model.sales.survey_answers import has_core_licences, has_own_ups, lacks_linux_skills
 from wizard.model.values.judgement import Level
 from wizard.model.values.text import Text
@@ -217,7 +217,7 @@ def _equipment_facts(source: DocumentSource) -> Iterator[Fact]:
     is_on_backup_server = source.facts.backup.kind == "server" and backup is not None and backup.qdevice
     if existing.qdevice_on_storage and design.needs_customers_qdevice and not is_on_backup_server:
         yield Fact(render(Text("Witness")), render(Text("A Debian VM or container on your storage system")))
-    elif spare_role(source.offer.project) == "witness" and design.needs_customers_qdevice and not is_on_backup_server:
+    elif used_spare_role(source.offer.project, design) == "witness":
         text = Text("One of your present servers, once its VMs have been migrated. It decides which server takes over")
         yield Fact(render(Text("Witness")), render(text))
     elif existing.quorum_host and any(cluster.quorum.qdevice for cluster in clusters):

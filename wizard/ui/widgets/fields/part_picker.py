@@ -26,8 +26,8 @@ from wizard.ui.widgets.tables.table_view import ROW_HEIGHT, CellPainter, TableVi
 from wizard.ui.widgets.text_edits import LineEdit
 
 _SCREEN_MARGIN: Final = 8
-_MAX_NAME_WIDTH: Final = 400
-_REMARK_WIDTH: Final = 380
+_MAX_NAME_WIDTH: Final = 370
+_REMARK_WIDTH: Final = 480
 _MIN_REMARK_WIDTH: Final = 130
 _CHANGE_WIDTH: Final = 120
 _BAR_WIDTH: Final = 80
@@ -291,6 +291,6 @@ _SPEC_COLUMNS: Final[dict[str, tuple[_SpecColumn, ...]]] = {
 """Specification columns per kind of part: title, width and formatting function."""
 _LOAD_COLUMNS: Final = {
     "cpu": (Text("Cores used"), 156),
-    "platform": (Text("Highest utilisation"), 240),
+    "platform": (Text("Highest utilisation"), 215),
     "drive": (Text("Storage used"), 150),
 }
