@@ -6,10 +6,12 @@ import random
 import pytest
 
 from tests.benchmarks.checkouts import ROOT, command_seconds, print_ratios, start_script
-from tests.benchmarks.commands import measure_command, needs_peak_memory
+from tests.benchmarks.commands import measure_command, needs_peak_memory, run_command
 from tests.benchmarks.runs import RUNS, print_runs
 from tests.benchmarks.scale import scaled
 from tests.support.deals import Deal
+from tests.support.renewals import renewal_project
+from wizard.api import write_project
 from wizard.persistence.projects import read_project
 
 
@@ -185,3 +187,21 @@ def test_the_cards_of_a_budget_that_is_too_low(baseline, tmp_path, has_sites):
     current, earlier = map(fastest, zip(*pairs, strict=True))
     print_ratios(f"Budget step, now and in {baseline.name}", current, earlier)
     assert current.keys() == earlier.keys()
+
+
+def test_quote_of_a_renewal_against_that_of_the_tutorial(tmp_path, monkeypatch):
+    """The renewal sizes nothing, so it should take at most 0.7 of the time."""
+    monkeypatch.setenv("RACKWRIGHT_CONFIG", str(tmp_path / "settings"))
+    tutorial = tmp_path / "vms.csv"
+    tutorial.write_text(
+        "Name,Count,vCPU,RAM GB,Disk GB\nWeb,75,2,4,60\nApplications,60,4,16,200\nDatabases,15,8,32,500\n",
+        encoding="utf-8",
+    )
+    renewal = tmp_path / "renewal.rackwright"
+    write_project(renewal_project(renewal_only=True), renewal)
+    seconds = {tutorial: [], renewal: []}
+    for number in range(scaled(7, 1)):
+        for path, runs in seconds.items():
+            runs.append(run_command("quote", path, "--out", tmp_path / f"{path.stem}-{number}").seconds)
+    print(f"Renewal: {min(seconds[renewal]):.2f} s, ratio {min(seconds[renewal]) / min(seconds[tutorial]):.2f}")
+    assert list((tmp_path / "renewal-0").glob("*.pdf"))

@@ -43,7 +43,7 @@ def assessment_lines(
     """Yield the summary and, unless ``brief``, the details that it does not state."""
     summary = build_summary(project, assessment, language, choices)
     yield from summary.lines
-    if not brief:
+    if not brief and not project.existing.renewal_only:
         stated = {finding_line(finding, language) for finding in summary.findings}
         yield ""
         for way in choices.cheaper_ways:

@@ -8,6 +8,7 @@ from typing import Literal
 from wizard.model.parts.article import Article
 from wizard.model.parts.catalogue import Part
 from wizard.model.results.bill import PartSource, ServerType
+from wizard.model.results.renewal import Renewal
 from wizard.model.values.text import Text
 
 
@@ -35,3 +36,6 @@ class BillItem:
     """Whether ``purpose`` already names these machines."""
     article: Article | None = None
     """The ordering data, if these machines need less than the part's own says."""
+    renewal: Renewal | None = None
+    key: str = ""
+    """The key that edits refer to, if it must not depend on the other items."""

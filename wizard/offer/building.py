@@ -117,7 +117,7 @@ def offer_skeleton(project: Project, assessment: Assessment, topology: Topology 
         mode=terms.mode,
         revision=revision_letter(len(project.revisions)),
         self_assessment=terms.self_assessment,
-        has_assumed_sizes=bool(count_vms_of_assumed_size(project)),
+        has_assumed_sizes=not sized.renews_only and bool(count_vms_of_assumed_size(project)),
         reverse_charge=terms.reverse_charge,
         accepted=accepted_warnings(terms, sized.findings),
         server_decision=describe_offered_decision(project, assessment.existing, sized, on),
@@ -187,7 +187,8 @@ def checked_offer(
     offer = replace(offer, number=offer.number or automatic_offer_number(offer))
     offer = replace(offer, is_tax_open=offer.draft and any(check_tax(offer)))
     terms = project.offer.model_copy(update=dict(offer.particulars))
-    offer = replace(offer, costs=calculate_yearly_costs(offer, terms.costs, running_defaults()))
+    if not offer.is_renewal_only:
+        offer = replace(offer, costs=calculate_yearly_costs(offer, terms.costs, running_defaults()))
     validity = offer_validity(offer, lines, _requested_valid_until(terms, offer.date))
     valid_until = valid_until or validity.until
     offer = replace(offer, valid_until=valid_until)

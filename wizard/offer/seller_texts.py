@@ -54,7 +54,7 @@ def current_reason(offer: Offer, reason: SellerText | None) -> SellerText | None
 
 def has_introduction(offer: Offer) -> bool:
     """Return whether an offer's first page has an introduction that the seller can edit."""
-    return offer.mode != "tender" and not offer.self_assessment and not offer.check_only
+    return offer.mode != "tender" and not (offer.self_assessment or offer.check_only or offer.is_renewal_only)
 
 
 def describe_outdated_introduction(offer: Offer) -> Text | None:

@@ -80,6 +80,8 @@ def complete_offer(offer: Offer, full_project: Project, size: SizeFunction, need
         return offer
     if not offer.draft:
         return _with_forecast_only(offer)
+    if offer.is_renewal_only:
+        return with_changes_since_revision(offer, full_project, has_remedies=False) if needs.comparisons else offer
     if needs.extras:
         with progress_stage(0, 1, total=2):
             remedied = with_remedies(offer, full_project, size, lists_all=needs.all_upgrades)

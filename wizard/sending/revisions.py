@@ -25,6 +25,7 @@ from wizard.offer.scope.service_scope import check_text_language
 from wizard.offer.scope.services import with_current_services
 from wizard.persistence import languages
 from wizard.project.answers import validated_copy
+from wizard.project.renewals import with_renewals_decided
 from wizard.project.trade_offs import with_shown_trade_offs
 
 
@@ -56,7 +57,7 @@ def freeze_revision(project: Project, offer: Offer, language: Language) -> Proje
     number = project.offer.number or offer.number
     currency = offer.assessment.catalogue_currency or offer.currency
     project = with_entered_currency(at_prices_of(project, offer.assessment), currency)
-    project = with_shown_trade_offs(project, offer.assessment)
+    project = with_renewals_decided(with_shown_trade_offs(project, offer.assessment), offer.date)
     project = with_current_options(with_current_services(project, offer.sized.configuration), offer)
     project = project.model_copy(update={"offer": validated_copy(project.offer, number=number)})
     revision = Revision(

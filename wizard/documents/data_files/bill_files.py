@@ -173,6 +173,11 @@ def _bill_rows(source: DocumentSource) -> Iterator[BillRow]:
     yield BillRow(kind="gross", net=offer.vat.gross, currency=currency)
 
 
+def renewal_period(source: DocumentSource, line: OfferLine) -> str:
+    """Return the period of a renewal; empty for any other item."""
+    return "" if line.renewal is None else source.formatter.render(line.renewal.period)
+
+
 def _line_row(source: DocumentSource, line: OfferLine, title: str) -> BillRow:
     row = BillRow(
         kind="dropped" if line.dropped else line.kind,
@@ -180,7 +185,7 @@ def _line_row(source: DocumentSource, line: OfferLine, title: str) -> BillRow:
         heading=title,
         part=line.part,
         description=source.formatter.render(line.text),
-        note=line.note,
+        note=" · ".join(filter(None, (renewal_period(source, line), line.note))),
         manufacturer_number=line.article.number,
         ean=line.article.ean,
         included=" · ".join(article_texts(source, line)),

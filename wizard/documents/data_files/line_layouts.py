@@ -15,7 +15,7 @@ from decimal import Decimal
 from pathlib import Path
 
 from wizard.assets import AssetKind, asset_folder
-from wizard.documents.data_files.bill_files import bill_source, escape_formula, server_type
+from wizard.documents.data_files.bill_files import bill_source, escape_formula, renewal_period, server_type
 from wizard.documents.offer.commercial.bill import article_texts, discount_label, line_location, part_number_texts
 from wizard.documents.offer.source import DocumentSource
 from wizard.model.inputs.offer_terms import KEPT_HEADING
@@ -173,6 +173,7 @@ def _export_line(source: DocumentSource, line: OfferLine) -> _ExportLine:
         location,
         term,
         "" if line.quantity_rule is None else render(line.quantity_rule),
+        renewal_period(source, line),
         line.note,
         *part_number_texts(source, line),
         *article_texts(source, line),

@@ -51,6 +51,8 @@ def default_title(source: DocumentSource) -> Text:
     offer = source.offer
     existing = source.offer.project.existing
     platform = None if existing.runs_proxmox else HYPERVISOR_NAMES.get(existing.hypervisor or "")
+    if offer.is_renewal_only:
+        return Text("Renewal of your Proxmox subscriptions")
     if offer.check_only:
         return Text("Your existing servers")
     if platform and offer.design.has_nodes and source.edition != "self-assessment":

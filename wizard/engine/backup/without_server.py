@@ -28,6 +28,7 @@ from wizard.engine.calculation.ledger import Ledger
 from wizard.engine.cluster.backup_storage import BackupMedia
 from wizard.engine.licences.subscriptions import cheapest_subscription
 from wizard.engine.requirements.context import Context
+from wizard.model.inputs.held_subscriptions import count_keys
 from wizard.model.labels.names import describe_retention, join_with_and
 from wizard.model.parts.catalogue import Part
 from wizard.model.results.backup import OutsideBackup, ProviderLine
@@ -72,7 +73,9 @@ def plan_outside_backup(context: Context, ledger: Ledger) -> OutsideBackupPlan |
         media = replace(choose_backup_media(stored.typical_bytes, context), cache=0)
         title = Text("Datastore of your backup server")
         capacity = ledger.record_amount("backup.pool_bytes", title, required_pool_bytes(required), "bytes")
-        items += [_subscription_item(context), *_media_items(media)]
+        if not count_keys(answers.held_subscriptions, "pbs"):
+            items.append(_subscription_item(context))
+        items += _media_items(media)
         findings.append(_machine_prerequisite(capacity, context))
         if answers.spare_backup_servers:
             spare = plan_spare_server(answers.spare_backup_servers, capacity, context)

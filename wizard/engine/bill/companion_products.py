@@ -9,6 +9,7 @@ from wizard.engine.bill_item import BillItem
 from wizard.engine.licences.subscriptions import cheapest_subscription
 from wizard.engine.requirements.context import Context
 from wizard.engine.topologies.site_pairs import backup_location
+from wizard.model.inputs.held_subscriptions import count_keys
 from wizard.model.inputs.mail_gateways import MailGatewayGroup
 from wizard.model.labels.part_kinds import name_for_customers
 from wizard.model.parts.catalogue import MirrorHost, Part, PortableDrive
@@ -92,7 +93,8 @@ def is_mirror_hardware(line: BillLine) -> bool:
 def companion_items(configuration: Configuration, context: Context) -> Iterator[BillItem]:
     """Yield the items of Mail Gateway and Offline Mirror; a subscription without a price is priced on request."""
     answers = context.answers
-    if hosts := answers.mail_gateways:
+    hosts = answers.mail_gateways - count_keys(answers.held_subscriptions, "pmg")
+    if hosts > 0:
         purpose = Text("One subscription per mail gateway")
         subscription = cheapest_subscription(context, "pmg")
         if subscription is not None:

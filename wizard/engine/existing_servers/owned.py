@@ -67,7 +67,7 @@ class ExistingInputs:
     def needs_subscriptions(self) -> bool:
         """Whether subscriptions are bought for the retained servers."""
         existing = self.existing
-        changes_level = existing.configuration is None and self.subscription not in (None, existing.subscription)
+        changes_level = existing.configuration is None and self.subscription not in (None, existing.subscription_level)
         return changes_level or existing.needs_reinstallation
 
 

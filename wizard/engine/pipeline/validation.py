@@ -2,8 +2,11 @@
 
 from __future__ import annotations
 
+from datetime import date
+
 from wizard.engine.part_search.pin_validation import validate_pins
 from wizard.model.inputs.design_parts import DesignPart
+from wizard.model.inputs.held_subscriptions import describe_implausible_due_date
 from wizard.model.inputs.pins import CLUSTER_PINS, HARDWARE_PINS
 from wizard.model.inputs.project import Project
 from wizard.model.inputs.revisions import revision_with_kept_hardware
@@ -15,10 +18,11 @@ from wizard.model.values.faults import InputFault
 from wizard.model.values.text import Text
 
 
-def validate_project(project: Project) -> None:
+def validate_project(project: Project, on: date) -> None:
     """Raise InputFault if the project cannot be sized."""
     if not project.can_be_sized:
         raise InputFault(Text("workload.groups: there are no VMs to size"))
+    _validate_due_dates(project, on)
     _validate_part_names(project)
     _validate_further_clusters(project)
     roles = [site.role for site in project.sites]
@@ -37,6 +41,13 @@ def validate_project(project: Project) -> None:
                     place=f"workload.groups.{number}.site",
                 )
             )
+
+
+def _validate_due_dates(project: Project, on: date) -> None:
+    """Refuse a date in the far future. One in the far past may be that of a project which has rested for long."""
+    for number, row in enumerate(project.existing.subscriptions):
+        if row.due is not None and row.due > on and (reason := describe_implausible_due_date(row.due, on)):
+            raise InputFault(Text("{place}: {reason}", place=f"existing.subscriptions.{number}.due", reason=reason))
 
 
 def _validate_further_clusters(project: Project) -> None:

@@ -12,6 +12,7 @@ from pydantic import Field, computed_field
 from wizard.model.parts.article import NO_ARTICLE, Accessory, Article
 from wizard.model.parts.catalogue import Confidence, KeptServerPrice
 from wizard.model.results.failures import DriveGroups
+from wizard.model.results.renewal import Renewal
 from wizard.model.values.money import Money
 from wizard.model.values.text import Text
 from wizard.model.values.units import Exact, IntOrUnknown
@@ -263,6 +264,8 @@ class BillLine:
     """For a new storage system, the yearly estimate for its support as a share of its price with drives."""
     supported_array: Annotated[ConfigurationPath, Field(exclude=True)] = ()
     """For the line of that support, where the storage system is in the configuration."""
+    renewal: Annotated[Renewal | None, Field(exclude=True)] = None
+    """The keys and their period, if the line renews subscriptions."""
 
     @computed_field  # type: ignore[prop-decorator]
     @property

@@ -75,8 +75,8 @@ def order_items(offer: Offer) -> tuple[OrderItem, ...]:
 
 
 def _identify_article(line: OfferLine) -> tuple[str, str]:
-    """Return what makes positions the same article. A lump sum has no count of pieces, so it stands alone."""
-    if line.unit == "lump" or not (line.article.number or line.part):
+    """Return what makes positions the same article. A lump sum and a renewal for its period stand alone."""
+    if line.unit == "lump" or line.renewal is not None or not (line.article.number or line.part):
         return "position", line.position
     if line.completes_server and not line.article.number:
         return line.part, str(line.text)  # Rails and licences differ from model to model.

@@ -12,10 +12,14 @@ from wizard.offer.checks.accepted_warnings import unaccepted_findings
 
 
 def check_open_questions(offer: Offer) -> Iterator[Remark]:
-    """Yield a note for unknown drives, unmarked services and each open proposal."""
+    """Yield a note for renewals, unknown drives, unmarked services and each open proposal."""
     project = offer.project
     if not offer.draft or offer.self_assessment:
         return
+    if any(line.counted and line.renewal is not None for line in offer.lines):
+        yield Remark(
+            "note", Text("Subscriptions from Proxmox’s shop renew themselves. Ask the customer to cancel them.")
+        )
     if offer.has_assumed_sizes:
         text = Text("Open question: how large are the VMs? Until you enter that, the offer calls their sizes assumed.")
         yield Remark("note", text)
@@ -34,7 +38,7 @@ def check_open_questions(offer: Offer) -> Iterator[Remark]:
     if case is not None and case.saving < 0 and offer.mode != "tender":
         text = Text("The offer’s business case shows that moving costs {net:estimate} {currency} more than staying.")
         yield Remark("note", text.filled(net=-case.saving, currency=offer.currency))
-    if project.inventory is None:
+    if project.inventory is None or offer.is_renewal_only:
         return
     for proposal in list_proposals(project.inventory):
         if proposal.is_open:

@@ -480,6 +480,7 @@ def _price_sized_line(key: str, line: BillLine, edit: SizedEdit, pricing: Pricin
         location=line.location,
         location_count=line.location_count,
         is_upgrade=line.is_upgrade,
+        renewal=line.renewal,
         server=line.server,
     )
     if price.is_entered:

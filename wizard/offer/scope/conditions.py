@@ -33,6 +33,8 @@ _Assumed = Mapping[str, Assumption]
 
 def with_conditions(offer: Offer) -> Offer:
     """Return a summed offer, before the customer's view is taken, with its conditions."""
+    if offer.is_renewal_only:
+        return replace(offer, conditions=())
     if offer.mode == "tender" or offer.self_assessment or offer.check_only:
         # An assumption of ours can exclude a bid, and the other two sell nothing.
         return replace(offer, conditions=short_conditions(offer))

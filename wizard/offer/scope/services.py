@@ -373,6 +373,8 @@ def without_proposed_services(project: Project) -> Project:
 
 def with_current_services(project: Project, hardware: Configuration) -> Project:
     """Return the project whose custom items fit this hardware: proposed services, and quantities that follow it."""
+    if project.existing.renewal_only:  # Nothing is sized that they could follow.
+        return project
     return with_current_quantities(_with_current_days(project, hardware), hardware)
 
 

@@ -18,7 +18,7 @@ from wizard.offer.scope.vm_table import vm_sections
 
 def with_work_scope(offer: Offer) -> Offer:
     """Return a summed offer with its scope of work. Its project must still have the imported VMs."""
-    if offer.self_assessment or offer.check_only:
+    if offer.self_assessment or offer.check_only or offer.is_renewal_only:
         return offer
     sold = sold_services(offer)
     with_own_extent = services_with_own_extent(sold)

@@ -75,7 +75,7 @@ def _row_key(
     line: OfferLine, part: Part | None, sites: PrintedSites, servers: dict[Hashable, list[ServerType]]
 ) -> tuple[Hashable, ...]:
     """Return what makes a line the same row in another revision. ``servers`` collects the kinds seen so far."""
-    if line.own:
+    if line.own or line.renewal is not None:
         return "item", line.key
     if not line.counted or line.group == LICENCE_HEADING:
         return "item", line.group, line.part, line.counted
@@ -157,6 +157,8 @@ def item_label(line: OfferLine) -> Text:
     """Return the name of a service, a licence or a custom item."""
     if line.own:
         return standard_service_title(line.text) or line.text
+    if line.renewal is not None:
+        return Text("{name}, due on {day}", name=line.text, day=line.renewal.due)
     return title_on_bill(line.key, line.text)
 
 

@@ -9,7 +9,7 @@ from wizard.model.values.text import Text
 
 def describe_freight(offer: Offer) -> Text | None:
     """Say whether the freight is included, and to which address."""
-    if offer.particulars.freight is None:
+    if offer.particulars.freight is None or not offer.delivers_goods:
         return None
     customer = offer.project.customer
     address = ", ".join(address_lines(customer.delivery_address) or address_lines(customer.address))
@@ -31,14 +31,18 @@ def describe_service_billing(offer: Offer) -> Text | None:
 def describe_subscription_term(offer: Offer) -> Text | None:
     """Say when the subscriptions start and how long the total pays for them, if it includes any."""
     start = offer.particulars.subscription_start
-    if start is None or not any(line.counted and line.group == "subscriptions" for line in offer.lines):
+    subscriptions = [line for line in offer.lines if line.counted and line.group == "subscriptions"]
+    if start is None or all(line.renewal is not None for line in subscriptions):
         return None
     texts = {
         "order": Text("The total includes {n:year|years} from the order. Later years are extra."),
         "delivery": Text("The total includes {n:year|years} from delivery. Later years are extra."),
         "acceptance": Text("The total includes {n:year|years} from acceptance. Later years are extra."),
     }
-    return texts[start].filled(n=offer.years)
+    term = texts[start].filled(n=offer.years)
+    if any(line.renewal is not None for line in subscriptions):
+        return Text("{term} A renewal runs for the period of its item.", term=term)
+    return term
 
 
 def optional_terms(offer: Offer) -> dict[str, tuple[Text, Text]]:

@@ -82,6 +82,8 @@ def _terms_blocks(source: DocumentSource) -> Iterator[Block]:
     freight = describe_freight(offer)
     # The sentence on freight names the address itself.
     address = "" if freight else ", ".join(address_lines(offer.project.customer.delivery_address))
+    if not offer.delivers_goods:
+        delivery = address = warranty = ""
     conditions = (
         (Text("Delivery"), _followed_by(source, delivery, freight)),
         (Text("Delivery address"), address),

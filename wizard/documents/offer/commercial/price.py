@@ -22,6 +22,7 @@ from wizard.documents.offer.source import DocumentSource
 from wizard.documents.wording.formatting import truncate_line
 from wizard.model.labels.names import join_texts
 from wizard.model.results.licence_notes import licence_note, transfer_note
+from wizard.model.results.renewal import describe_not_renewed
 from wizard.model.sales.conditions import CONDITIONS_TITLE
 from wizard.model.sales.example_prices import describe_example_prices
 from wizard.model.sales.offer import PACKAGE_HEADING, OfferLine
@@ -53,6 +54,12 @@ def caveat_blocks(source: DocumentSource) -> Iterator[Block]:
     """Yield what the total lacks, if anything."""
     if source.offer.caveat is not None:
         yield Paragraph(source.formatter.render(source.offer.caveat), "strong")
+
+
+def not_renewed_blocks(source: DocumentSource) -> Iterator[Block]:
+    """Yield which of the customer's subscriptions the total does not renew, if any."""
+    if (sentence := describe_not_renewed(source.offer.sized.not_renewed)) is not None:
+        yield Paragraph(source.formatter.render(sentence))
 
 
 def describe_status(source: DocumentSource) -> tuple[Text, Text]:
@@ -152,6 +159,7 @@ def parts_chapter(source: DocumentSource, crowding: Crowding = Crowding.NONE) ->
         notes += (note for note in further_price_notes(source) if note not in on_first_page)
     if notes:
         yield Paragraph(" ".join(notes), "small")
+    yield from not_renewed_blocks(source)
     yield from options_section(source)
     if source.shows_amounts and itemised_licences(source):
         yield from licence_table(source)

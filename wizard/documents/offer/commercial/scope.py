@@ -70,16 +70,20 @@ def _included_items(source: DocumentSource) -> Iterator[str]:
     yield from _shared_service_level(source, [line for line in counted if line.article.machine])
     yield from map(render, _describe_backup(source.facts.backup))
     subscriptions = [line for line in counted if line.group == "subscriptions" and not is_gpu_licence(line.part)]
-    if subscriptions:
+    renewed = [line for line in subscriptions if line.renewal is not None]
+    if len(renewed) < len(subscriptions):
         yield render(_describe_subscriptions(source))
-        if not has_forum_support_only(source.offer):
-            # A backup server may have a lower level than the nodes.
-            for_nodes = [line for line in subscriptions if "pve" in line.part]
-            levels = list(_shared_service_level(source, subscriptions))
-            for_nodes_only = Text("{level} (for the nodes)")
-            yield from levels or (
-                render(for_nodes_only.filled(level=level)) for level in _shared_service_level(source, for_nodes)
-            )
+    if renewed:
+        count = int(sum(line.quantity for line in renewed))
+        yield render(Text("Renewal of {n:existing subscription|existing subscriptions}", n=count))
+    if subscriptions and not has_forum_support_only(source.offer):
+        # A backup server may have a lower level than the nodes.
+        for_nodes = [line for line in subscriptions if "pve" in line.part]
+        levels = list(_shared_service_level(source, subscriptions))
+        for_nodes_only = Text("{level} (for the nodes)")
+        yield from levels or (
+            render(for_nodes_only.filled(level=level)) for level in _shared_service_level(source, for_nodes)
+        )
     if any(is_gpu_licence(line.part) for line in counted):
         yield render(Text("NVIDIA licences for the VMs with a GPU share"))
     if any(line.group == LICENCE_HEADING for line in counted):
@@ -173,7 +177,7 @@ def _shared_service_level(source: DocumentSource, lines: Iterable[OfferLine]) ->
 
 def printed_exclusions(source: DocumentSource) -> Iterable[Text]:
     """Return the exclusions for the customer. In a bid they could contradict the answers, so its checklist has them."""
-    return () if source.is_bid else excluded_items(source)
+    return () if source.is_bid or source.offer.is_renewal_only else excluded_items(source)
 
 
 def excluded_items(source: DocumentSource) -> Iterator[Text]:

@@ -16,6 +16,7 @@ from wizard.documents.offer.commercial.price import (
 )
 from wizard.documents.offer.crowding import BILL_STEPS, Crowding, PageTest, fit_first_page
 from wizard.documents.offer.pages.head import head_blocks
+from wizard.documents.offer.pages.renewal import renewal_price_blocks
 from wizard.documents.offer.pages.request_document import request_blocks
 from wizard.documents.offer.pages.sizing import bill_sizing_chapter, ordering_blocks, sizing_chapter
 from wizard.documents.offer.source import DocumentSource
@@ -25,6 +26,11 @@ from wizard.model.values.text import Text
 
 def bill_blocks(source: DocumentSource, fits: PageTest | None) -> Iterator[Block]:
     """Yield the whole document."""
+    if source.offer.is_renewal_only and source.shows_amounts:
+        yield from head_blocks(source)
+        yield from renewal_price_blocks(source)
+        yield conditions_table(source)
+        return
     if not source.offer.lines:
         yield from head_blocks(source)
         yield Paragraph(source.formatter.render(Text("Nothing needs to be ordered.")))

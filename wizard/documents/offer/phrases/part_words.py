@@ -82,6 +82,8 @@ def _own_purpose(line: OfferLine) -> Text:
 
 
 def _purpose_matters(line: OfferLine, part: Part | None, neighbours: Sequence[Part | None]) -> bool:
+    if line.renewal is not None:
+        return True
     if line.is_upgrade or line.is_spare or line.quantity_rule is not None or isinstance(part, ArrayDrive):
         return True
     if line.own or line.completes_server or line.group == KEPT_HEADING:

@@ -20,6 +20,7 @@ from wizard.model.results.design import Design
 from wizard.model.results.loads import growth_parameters
 from wizard.model.results.location import mbps_between
 from wizard.model.results.pools import Storage
+from wizard.model.results.renewal import RENEWAL_TITLE
 from wizard.model.results.server_failure import ServerFailure, describe_lost_work
 from wizard.model.results.site_loss import SiteFailover
 from wizard.model.sales.offer import Offer, blocker_notice
@@ -69,6 +70,8 @@ def describe_design_plainly(design: Design) -> Text:
     notice = blocker_notice(design)
     if notice is not None:
         return notice
+    if design.renews_only:
+        return RENEWAL_TITLE
     if design.topology is None:
         return Text("Items as sent") if design.has_items_only else Text("Your existing servers stay as they are.")
     description = describe_topology_plainly(design.main_cluster.topology or design.topology)

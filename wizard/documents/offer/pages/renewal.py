@@ -1,0 +1,53 @@
+"""An offer that only renews subscriptions, on one page. It says nothing about capacity or failures."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from wizard.documents.blocks import Block, Heading, Paragraph
+from wizard.documents.offer.commercial.bill import items_table, options_section
+from wizard.documents.offer.commercial.order_form import order_blocks
+from wizard.documents.offer.commercial.price import caveat_blocks, not_renewed_blocks, price_box, price_note_blocks
+from wizard.documents.offer.comparisons.changes import revision_blocks
+from wizard.documents.offer.crowding import Crowding
+from wizard.documents.offer.source import DocumentSource
+from wizard.documents.offer.titles import eyebrow_text
+from wizard.model.labels.names import join_texts
+from wizard.model.sales.offer import Offer
+from wizard.model.values.text import Text
+
+
+def renewal_page(source: DocumentSource, title: str, *, has_terms: bool) -> Iterator[Block]:
+    """Yield the page below the letter head; ``has_terms`` is true if the partner's terms close the document."""
+    yield Paragraph(eyebrow_text(source), "eyebrow")
+    yield Heading(1, title, "front", front_matter=True)
+    yield from revision_blocks(source)
+    if (proposal := describe_renewal(source.offer)) is not None:
+        yield Paragraph(source.formatter.render(proposal), "lead")
+    yield from renewal_price_blocks(source)
+    yield from order_blocks(source, (), has_terms=has_terms)
+
+
+def renewal_price_blocks(source: DocumentSource) -> Iterator[Block]:
+    """Yield the items, their total, and what it leaves out."""
+    yield items_table(source)
+    yield price_box(source, with_parts=False)
+    yield from caveat_blocks(source)
+    if source.shared_response is not None:
+        yield Paragraph(source.formatter.render(Text("{text}.", text=source.shared_response)))
+    yield from not_renewed_blocks(source)
+    yield from options_section(source)
+    yield from price_note_blocks(source, Crowding.NONE)
+
+
+def describe_renewal(offer: Offer) -> Text | None:
+    """Return how many subscriptions an offer renews, and by when to order them."""
+    renewed = [(line.renewal, line.quantity) for line in offer.lines if line.counted and line.renewal is not None]
+    if not renewed:
+        return None
+    count = sum(quantity for _, quantity in renewed)
+    text = Text("We propose to renew {n:subscription|subscriptions} for {years:year|years}.")
+    deadline = Text("Please order before {day}.", day=min(renewal.due for renewal, _ in renewed))
+    if any(renewal.due <= offer.date for renewal, _ in renewed):
+        deadline = Text("Please order as soon as possible.")
+    return join_texts((text.filled(n=int(count), years=offer.years), deadline), " ")

@@ -1,0 +1,116 @@
+"""The renewal of the customer's subscriptions, for the machines that a design keeps."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterator
+from datetime import date
+from typing import NamedTuple
+
+from wizard.engine.bill_item import BillItem
+from wizard.engine.licences.subscriptions import cheapest_covering_subscription
+from wizard.engine.requirements.context import Context
+from wizard.model.inputs.held_subscriptions import (
+    RENEWAL_RULE,
+    HeldSubscriptions,
+    SubscriptionProduct,
+    count_keys,
+    decide_renewals,
+)
+from wizard.model.parts.catalogue import Part
+from wizard.model.parts.configuration import Configuration
+from wizard.model.results.findings import Finding
+from wizard.model.results.line_keys import numbered_key
+from wizard.model.results.renewal import Renewal
+from wizard.model.values.judgement import Level
+from wizard.model.values.text import Text
+
+
+class RenewalPlan(NamedTuple):
+    """What becomes of the customer's subscriptions that have a due date."""
+
+    renewals: tuple[Renewal, ...] = ()
+    """Earliest first."""
+    not_renewed: tuple[HeldSubscriptions, ...] = ()
+    """Those that stay in use without being marked for renewal."""
+    needless: int = 0
+    """Number of marked keys that no machine needs any more."""
+
+
+def renewal_items(configuration: Configuration, context: Context) -> Iterator[BillItem]:
+    """Yield an item for each kind of key and due date; one that no catalogue lists is priced on request."""
+    for renewal in plan_renewals(configuration, context).renewals:
+        held = renewal.held
+        part: Part | None = cheapest_covering_subscription(context.catalogue, held.product, held.level, held.sockets)
+        if part is None:
+            part_id = f"{held.product}-{held.level}-{held.sockets}"
+            part = Part(id=part_id, vendor="Proxmox Server Solutions", name=part_id)
+        # The date keeps the key apart from that of new keys, so that an edit never passes from one to the other.
+        key = numbered_key(f"subscriptions/{part.id}", int(f"{renewal.due:%Y%m%d}"))
+        yield BillItem(
+            "subscriptions", part, held.count, renewal.period, "year", text=renewal.title, renewal=renewal, key=key
+        )
+
+
+def check_renewals(configuration: Configuration, context: Context) -> Iterator[Finding]:
+    """Report the keys that are marked for renewal, but whose machines are replaced or get new keys."""
+    if needless := plan_renewals(configuration, context).needless:
+        text = Text(
+            "{n:subscription is|subscriptions are} not renewed, because the design replaces their servers or gives "
+            "them new keys.",
+            n=needless,
+        )
+        yield context.finding(Level.ADVICE, RENEWAL_RULE, text)
+
+
+def plan_renewals(configuration: Configuration, context: Context) -> RenewalPlan:
+    """Give the keys to the machines that a design keeps: first the marked ones, and of those the earliest."""
+    answers = context.answers
+    if not answers.held_subscriptions:
+        return RenewalPlan()
+    rows = decide_renewals(answers.held_subscriptions, context.on, context.rules, renews_any=answers.renews_only)
+    dated = [(row.due, row) for row in rows if row.due is not None]
+    machines = _count_machines_with_own_keys(configuration, context)
+    renewed: dict[tuple[object, ...], Renewal] = {}
+    not_renewed = []
+    needless = 0
+    for due, row in sorted(dated, key=lambda entry: (not entry[1].renew, entry[0])):
+        count = min(row.count, machines[row.product])
+        machines[row.product] -= count
+        if row.renew:
+            needless += row.count - count
+        if not count:
+            continue
+        in_use = row.model_copy(update={"count": count})
+        if row.renew:
+            kind = row.product, row.level, row.sockets if row.product == "pve" else 1, due
+            renewed[kind] = _added(renewed.get(kind), in_use, due, context)
+        else:
+            not_renewed.append(in_use)
+    return RenewalPlan(tuple(renewed.values()), tuple(not_renewed), needless)
+
+
+def _added(earlier: Renewal | None, row: HeldSubscriptions, due: date, context: Context) -> Renewal:
+    """Return the renewal of a row together with equal keys that are due on the same day."""
+    if earlier is not None:
+        merged = {"count": earlier.held.count + row.count, "assumed": earlier.held.assumed or row.assumed}
+        row = row.model_copy(update=merged)
+    return Renewal(row, due, context.answers.subscription_years, is_overdue=due < context.on)
+
+
+def _count_machines_with_own_keys(configuration: Configuration, context: Context) -> Counter[SubscriptionProduct]:
+    """Return how many machines go on with the customer's keys. Without a cluster, the design replaces none."""
+    rows = context.answers.held_subscriptions
+    machines = Counter[SubscriptionProduct]({row.product: count_keys(rows, row.product) for row in rows})
+    if not configuration.clusters:
+        return machines
+    branches = {site.name: site.count for site in context.answers.sites}
+    machines["pve"] = 0
+    for cluster in configuration.clusters:
+        for group in (*cluster.groups, cluster.tie_breaker):
+            if group is not None and group.owned and (group.subscription is None or group.subscription.owned):
+                machines["pve"] += group.count * branches.get(cluster.site or "", 1)
+    backup = configuration.backup
+    if backup is not None and not backup.servers.owned and not configuration.has_owned_nodes:
+        machines["pbs"] = 0  # Everything is new, so the backup server is replaced too.
+    return machines
