@@ -35,6 +35,7 @@ _USAGE_PATHS = ("workload.size_by", "workload.reserve_percent", "workload.shrink
 
 BUDGET_VERDICT: Final = "budget-verdict"
 """Stands for the field of a budget that is too low. The amount itself is valid."""
+NOT_NEEDED: Final = Text("not needed for a renewal")
 
 
 class StepId(StrEnum):
@@ -75,6 +76,11 @@ class WizardStep:
     problems: StepChecker
 
 
+def is_step_used(project: Project, step: StepId) -> bool:
+    """Return whether a step has a bearing on the offer. One that only renews subscriptions has no design."""
+    return not project.existing.renewal_only or step not in (StepId.SITES, StepId.AVAILABILITY, StepId.DESIGN)
+
+
 # --- new project and workload totals ------------------------------------------------------------------------------
 
 
@@ -97,6 +103,8 @@ def workload_totals(project: Project) -> Mapping[str, int | None]:
 
 
 def _workload_summary(project: Project, assessment: Assessment | None) -> Text | None:
+    if project.existing.renewal_only:
+        return NOT_NEEDED
     guests = workload_totals(project)["guests"] or 0
     if not guests:
         return Text("hardware specified") if project.can_be_sized else Text("none entered")
@@ -130,12 +138,16 @@ def _failures_summary(project: Project) -> Text:
 
 
 def _existing_summary(project: Project, assessment: Assessment | None) -> Text | None:
+    if project.existing.renewal_only:
+        return Text("renewal only")
     if project.existing.servers:
         return Text("{n:server|servers}", n=sum(server.count for server in project.existing.servers))
     if project.existing.keep_nodes:
         return Text("servers reused")
     if project.existing.storage:
         return Text("{n:storage system|storage systems}", n=len(project.existing.storage))
+    if project.existing.subscriptions:
+        return Text("subscriptions entered")
     return Text("none entered")
 
 
@@ -171,6 +183,8 @@ def _offer_summary(project: Project, assessment: Assessment | None) -> Text | No
 
 
 def _workload_problems(project: Project, assessment: Assessment | None) -> list[StepProblem]:
+    if project.existing.renewal_only:
+        return []
     if not project.can_be_sized:
         return [
             StepProblem("workload.groups", Text("VMs: none yet"), blocking=True, plain_text=Text("Servers: none yet"))
@@ -191,6 +205,10 @@ def _workload_problems(project: Project, assessment: Assessment | None) -> list[
 
 
 def _today_problems(project: Project, assessment: Assessment | None) -> list[StepProblem]:
+    if project.existing.renewal_only:
+        if any(row.due for row in project.existing.subscriptions):
+            return []
+        return [StepProblem("existing.subscriptions", Text("Subscriptions: no due date yet"), blocking=True)]
     count = open_proposal_count(project)
     problems = []
     if count:

@@ -299,6 +299,9 @@ def test_every_parameter_can_be_reached_in_expert_mode(open_window: OpenWindow) 
     for step in WIZARD_STEPS:
         person.go(step.id)
         reachable |= person.paths()
+    person.go(StepId.EXISTING)
+    person.window.view.pages[StepId.EXISTING].more.button.setChecked(True)  # Folded rows are built on demand.
+    reachable |= person.paths()
     person.open_document()
     reachable |= person.paths()
     person.open_rules()
@@ -334,6 +337,8 @@ def test_every_parameter_can_be_reached_in_expert_mode(open_window: OpenWindow) 
     expected = {path.partition(".gpu.")[0] + ".gpu" if ".gpu." in path else path for path in expected}  # one column
     written_by_the_program = {"format", "catalogue_currency", "survey", "unknown", "existing.way", "automatic"}
     written_by_the_program.add("offer.discount_rest_net")  # by a target price
+    # The card of the subscriptions has a row for the level.
+    written_by_the_program |= {"existing.subscription", "existing.subscriptions.assumed"}
     missing = expected - written_by_the_program - reachable
     # The manufacturers and the subscription levels have priced lists, and the services a priced tick.
     priced = ("preferences.vendor", "preferences.backup_subscription", "budget.counts_services")

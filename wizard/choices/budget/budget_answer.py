@@ -93,6 +93,9 @@ _Places = dict[str, list[BudgetCard | None]]
 
 def answer_budget(pricer: ChangePricer) -> Iterator[BudgetAnswer]:
     """Yield the offered design's card at once, then the first one that meets the budget, and then the others."""
+    if pricer.project.existing.renewal_only:  # There are no designs to compare.
+        yield BudgetAnswer(is_complete=True)
+        return
     assessment = pricer.assessment
     if feasible_design(assessment) is None:
         yield BudgetAnswer(is_complete=True)

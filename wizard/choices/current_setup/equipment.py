@@ -22,7 +22,7 @@ SERVERS_PATH: Final = "existing.servers"
 STORAGE_PATH: Final = "existing.storage"
 
 
-def equipment_row(project: Project, path: str, row: int) -> Server | ExternalStorage | None:
+def _equipment_row(project: Project, path: str, row: int) -> Server | ExternalStorage | None:
     """Return a row of servers or storage, unless it is still to be entered."""
     rows: tuple[Server | ExternalStorage, ...] = get_answer(project, path) or ()
     return rows[row] if row < len(rows) else None
@@ -30,7 +30,7 @@ def equipment_row(project: Project, path: str, row: int) -> Server | ExternalSto
 
 def with_equipment_row(project: Project, values: Mapping[str, Any], path: str, row: int) -> Project:
     """Return the project with a changed row, or with a new one that is reused only if the selected card says so."""
-    stored = equipment_row(project, path, row)
+    stored = _equipment_row(project, path, row)
     if stored is not None:
         changed = {f"{path}.{row}.{key}": value for key, value in values.items() if value != getattr(stored, key)}
         if changed and path == STORAGE_PATH:

@@ -40,16 +40,27 @@ class RenewalPlan(NamedTuple):
 def renewal_items(configuration: Configuration, context: Context) -> Iterator[BillItem]:
     """Yield an item for each kind of key and due date; one that no catalogue lists is priced on request."""
     for renewal in plan_renewals(configuration, context).renewals:
-        held = renewal.held
-        part: Part | None = cheapest_covering_subscription(context.catalogue, held.product, held.level, held.sockets)
-        if part is None:
-            part_id = f"{held.product}-{held.level}-{held.sockets}"
-            part = Part(id=part_id, vendor="Proxmox Server Solutions", name=part_id)
-        # The date keeps the key apart from that of new keys, so that an edit never passes from one to the other.
-        key = numbered_key(f"subscriptions/{part.id}", int(f"{renewal.due:%Y%m%d}"))
-        yield BillItem(
-            "subscriptions", part, held.count, renewal.period, "year", text=renewal.title, renewal=renewal, key=key
-        )
+        yield _renewal_item(renewal, context)
+
+
+def due_renewal_items(configuration: Configuration, context: Context) -> Iterator[BillItem]:
+    """Yield the items that would renew the keys that are due, but not marked for renewal."""
+    for row in plan_renewals(configuration, context).not_renewed:
+        if row.due is not None and row.is_due(context.on, context.rules):
+            yield _renewal_item(_added(None, row, row.due, context), context)
+
+
+def _renewal_item(renewal: Renewal, context: Context) -> BillItem:
+    held = renewal.held
+    part: Part | None = cheapest_covering_subscription(context.catalogue, held.product, held.level, held.sockets)
+    if part is None:
+        part_id = f"{held.product}-{held.level}-{held.sockets}"
+        part = Part(id=part_id, vendor="Proxmox Server Solutions", name=part_id)
+    # The date keeps the key apart from that of new keys, so that an edit never passes from one to the other.
+    key = numbered_key(f"subscriptions/{part.id}", int(f"{renewal.due:%Y%m%d}"))
+    return BillItem(
+        "subscriptions", part, held.count, renewal.period, "year", text=renewal.title, renewal=renewal, key=key
+    )
 
 
 def check_renewals(configuration: Configuration, context: Context) -> Iterator[Finding]:

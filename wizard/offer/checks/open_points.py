@@ -165,4 +165,4 @@ def usual_document(offer: Offer | None) -> DocumentKind:
     terms = offer.project.offer
     has_cost = any(edit.has_price for edit in terms.edits)
     is_selling = bool(offer.vendor.strip()) or has_own_price or has_cost or offer.mode != "indication"
-    return "offer" if is_selling or offer.check_only else "bill"
+    return "offer" if is_selling or offer.check_only or offer.is_renewal_only else "bill"

@@ -11,6 +11,20 @@ from wizard.model.values.text import Text
 from wizard.offer.checks.accepted_warnings import unaccepted_findings
 
 
+def describe_due_renewals(offer: Offer) -> Iterator[Text]:
+    """Propose the subscriptions that are due but not renewed, each with its price."""
+    for line in offer.sized.due_renewals:
+        if (renewal := line.renewal) is None:
+            continue
+        text = Text(
+            "Due on {day}, but not renewed: {n} × {name}.", day=renewal.due, n=line.quantity, name=renewal.held.name
+        )
+        if line.net and not line.lacks_rate:
+            priced = Text("{keys} Ticking “Renew” adds {net:estimate} {currency}.")
+            text = priced.filled(keys=text, net=line.net * renewal.years, currency=offer.currency)
+        yield text
+
+
 def check_open_questions(offer: Offer) -> Iterator[Remark]:
     """Yield a note for renewals, unknown drives, unmarked services and each open proposal."""
     project = offer.project
@@ -20,6 +34,8 @@ def check_open_questions(offer: Offer) -> Iterator[Remark]:
         yield Remark(
             "note", Text("Subscriptions from Proxmox’s shop renew themselves. Ask the customer to cancel them.")
         )
+    for text in describe_due_renewals(offer):
+        yield Remark("note", text)
     if offer.has_assumed_sizes:
         text = Text("Open question: how large are the VMs? Until you enter that, the offer calls their sizes assumed.")
         yield Remark("note", text)

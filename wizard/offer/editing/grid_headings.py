@@ -61,7 +61,7 @@ def with_headings(rows: Sequence[GridRow], titles: BillTitles) -> Iterator[GridR
             yield from (item for item in items if item.parts or not item.line.dropped)
         yield from _discounts(own_headings(section, offer), titles)
     yield from _discounts(spanning_headings(sections, offer), titles)
-    if rows and all(line.group != "services" or line.dropped for line in offer.lines):
+    if rows and not offer.is_renewal_only and all(line.group != "services" or line.dropped for line in offer.lines):
         yield HeadingRow("heading:services", "no-services", titles.default_heading("services"))
     removed = [replace(row, is_part=True) for row in all_rows(rows) if row.line.dropped and not row.parts]
     if removed:

@@ -10,6 +10,7 @@ from decimal import Decimal
 
 from wizard.engine.bill.accessory_estimates import lacks_warranty
 from wizard.model.inputs.offer_terms import (
+    COMMON_END_ID,
     KEPT_EDITABLE_FIELDS,
     KEPT_HEADING,
     OFFER_HEADINGS,
@@ -606,6 +607,8 @@ def _price_custom_line(position: OwnPosition, pricing: PricingContext) -> Priced
         from_purchase=price.from_purchase,
         price=price,
     )
+    if position.id == COMMON_END_ID and position.unit_net is None and not unit_net:
+        priced = _mark_on_request(priced)
     return _finalise_line(priced, pricing)
 
 

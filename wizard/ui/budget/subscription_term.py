@@ -44,7 +44,9 @@ class SubscriptionTermField(FormField):
     def _title(self, years: int | None) -> str:
         if years is not None:
             return tr("{n:year|years}", n=years)
-        return tr("{n:year|years} (default)", n=project_rules(self.session.project)("default.subscription_years"))
+        project = self.session.project
+        rule = "default.renewal_years" if project.existing.renewal_only else "default.subscription_years"
+        return tr("{n:year|years} (default)", n=project_rules(project)(rule))
 
     def _price(self, years: int | None, stated: int | None) -> str:
         priced = self.pricer.prices.get(years)

@@ -13,7 +13,7 @@ from wizard.ui.text.i18n import localise
 from wizard.ui.widgets.base import CARD_PADDING, Card, create_label, create_separator
 from wizard.ui.widgets.fields.project_fields import ConditionalFields, create_field
 
-_PROXMOX_PATHS: Final = ("existing.topology", "existing.subscription", "existing.version", "existing.replication")
+_PROXMOX_PATHS: Final = ("existing.topology", "existing.version", "existing.replication")
 _HYPERVISOR_WIDTH: Final = 170
 
 

@@ -1,16 +1,24 @@
-"""What a row of existing servers or storage asks for, and what its details add."""
+"""What a row of existing equipment asks for, and what its details add."""
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from dataclasses import dataclass
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass, field
 from functools import partial
-from typing import Final, get_args
+from typing import Any, Final, get_args
 
-from wizard.choices.current_setup.equipment import SERVERS_PATH, STORAGE_PATH, equipment_row, with_equipment_row
+from wizard.choices.current_setup.equipment import (
+    SERVERS_PATH,
+    STORAGE_PATH,
+    asks_to_keep_array,
+    is_dated_with_import,
+    with_equipment_row,
+    without_equipment_row,
+)
 from wizard.model.imported.measured import STATISTIC_LABELS
 from wizard.model.inputs.project import Project, TenGigabitConnector
 from wizard.model.labels.names import STORAGE_LABELS
+from wizard.model.parts.servers import Server
 from wizard.model.values.text import Text
 from wizard.ui.current_setup.plan_table import purchase_years
 from wizard.ui.inventory.guest_columns import yes_no_options
@@ -30,6 +38,17 @@ _OWN_FABRICS: Final = ("fc", "sas", "sas-enclosure")
 
 
 @dataclass(frozen=True)
+class RowTick:
+    """A check box at the end of each stored row."""
+
+    key: str
+    title: Text
+    is_asked: Callable[[Project, Any], bool]
+    store: Callable[[Project, bool, int], Project] | None = None
+    """Stores the tick of the row at a position, if that takes more than setting its field."""
+
+
+@dataclass(frozen=True)
 class EquipmentKind:
     """The width of each column is its share of the row."""
 
@@ -41,6 +60,23 @@ class EquipmentKind:
     details: tuple[EditableColumn, ...]
     placeholders: Mapping[str, Text]
     tooltips: Mapping[str, Text]
+    rows: Callable[[Project], Sequence[Any]]
+    store: Callable[[Project, Mapping[str, Any], int], Project]
+    remove: Callable[[Project, int], Project]
+    tick: RowTick | None = None
+    asked_if: Mapping[str, Callable[[Project, Any], bool]] = field(default_factory=dict)
+    """For a column that only some rows have, whether a row has it. The row is None until it is stored."""
+    doubts: Mapping[str, Callable[[Any], Text | None]] = field(default_factory=dict)
+    """For a column whose value may be assumed, what a stored row says about that."""
+
+    def asks(self, key: str, project: Project, record: object) -> bool:
+        """Return whether a row has the field of a column."""
+        return key not in self.asked_if or self.asked_if[key](project, record)
+
+    def read(self, project: Project, row: int) -> object | None:
+        """Return the row at a position, unless it is still to be entered."""
+        rows = self.rows(project)
+        return rows[row] if row < len(rows) else None
 
     @property
     def new_path(self) -> str:
@@ -49,9 +85,14 @@ class EquipmentKind:
 
     def form(self, row: int) -> RecordForm:
         """Return the form of the row at a position; after the last, it adds one."""
-        read = partial(equipment_row, path=self.path, row=row)
-        store = partial(with_equipment_row, path=self.path, row=row)
-        return RecordForm(self.title, self.columns, self.required, read, store)
+        read = partial(self.read, row=row)
+        return RecordForm(
+            self.title, self.columns, self.required, read, lambda project, values: self.store(project, values, row)
+        )
+
+
+def _asks_for_year(project: Project, server: Server | None) -> bool:
+    return server is None or not is_dated_with_import(project, server)
 
 
 def _year_options(this_year: int, project: Project) -> list[CellOption]:
@@ -131,6 +172,10 @@ def server_kind(this_year: int) -> EquipmentKind:
             "drives": Text("For example: 8 × 3.84 TB SSD + 2 × 12 TB HDD"),
             "load.cpu_percent": Text("Sizes the cores of VMs that were not imported with a load."),
         },
+        rows=lambda project: project.existing.servers,
+        store=lambda project, values, row: with_equipment_row(project, values, SERVERS_PATH, row),
+        remove=lambda project, row: without_equipment_row(project, SERVERS_PATH, row),
+        asked_if={"year": _asks_for_year},
     )
 
 
@@ -168,4 +213,8 @@ STORAGE_KIND: Final = EquipmentKind(
     ),
     placeholders={"usable": Text.of("TB"), "other_data": Text("none"), "system": Text("none")},
     tooltips={},
+    rows=lambda project: project.existing.storage,
+    store=lambda project, values, row: with_equipment_row(project, values, STORAGE_PATH, row),
+    remove=lambda project, row: without_equipment_row(project, STORAGE_PATH, row),
+    tick=RowTick("keep", Text("Keep"), is_asked=lambda project, array: asks_to_keep_array(project)),
 )

@@ -1,4 +1,4 @@
-"""The rows of existing servers or storage, with an empty one to begin with."""
+"""The rows of existing servers, storage or subscriptions, with an empty one to begin with."""
 
 from __future__ import annotations
 
@@ -7,12 +7,10 @@ from typing import Final
 from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QHBoxLayout, QVBoxLayout, QWidget
 
-from wizard.choices.current_setup.equipment import STORAGE_PATH, asks_to_keep_array, without_equipment_row
-from wizard.model.inputs.answers import get_answer
 from wizard.model.values.text import Text
 from wizard.ui.current_setup.equipment_details import EquipmentDetails
 from wizard.ui.current_setup.equipment_kinds import EquipmentKind
-from wizard.ui.current_setup.equipment_row import BUTTONS_WIDTH, FIELD_GAP, EquipmentCaptions, EquipmentRow
+from wizard.ui.current_setup.equipment_row import FIELD_GAP, EquipmentCaptions, EquipmentRow, buttons_width
 from wizard.ui.models.clipboard import parse_clipboard_table
 from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import localise, tr
@@ -65,7 +63,7 @@ class EquipmentList(QWidget):
         self.show_all = create_button("", "link", name=f"all-{self._kind.path}")
         self.show_all.clicked.connect(self._on_show_all)
         self.foot = QHBoxLayout()
-        self.foot.setContentsMargins(0, 0, BUTTONS_WIDTH + FIELD_GAP, 0)
+        self.foot.setContentsMargins(0, 0, buttons_width(self._kind) + FIELD_GAP, 0)
         self.foot.addStrut(_FOOT_HEIGHT)
         self.foot.addWidget(self._hint, 1)
         self.foot.addWidget(self.add_button)
@@ -74,7 +72,7 @@ class EquipmentList(QWidget):
         self.column.addLayout(self.foot)
 
     def _count(self) -> int:
-        return len(get_answer(self._session.project, self._kind.path) or ())
+        return len(self._kind.rows(self._session.project))
 
     def refresh(self) -> None:
         """Show the first rows, those with invalid input, and the one that is being entered."""
@@ -84,9 +82,8 @@ class EquipmentList(QWidget):
         if self._open is not None and self._open >= count:
             self.rows[self._open].details.button.setChecked(False)
         self._place_rows(self._wanted_rows(count))
-        asks_to_keep = self._kind.path == STORAGE_PATH and count > 0 and asks_to_keep_array(project)
         for row in self.rows.values():
-            row.show_row(asks_to_keep=asks_to_keep)
+            row.show_row()
         if self._open is None:
             self._open_faulty_details()
         else:
@@ -200,7 +197,7 @@ class EquipmentList(QWidget):
                 kind.path, {number: None} | {row: row - 1 for row in range(number + 1, count)}
             )
             title = Text("{table}: row removed", table=kind.title)
-            session.apply_change(without_equipment_row(session.project, kind.path, number), title)
+            session.apply_change(kind.remove(session.project, number), title)
         self.refresh()
 
     def _paste(self, first_key: str, text: str) -> None:

@@ -1,4 +1,4 @@
-"""One row of existing servers or storage, and the captions above the rows."""
+"""One row of existing servers, storage or subscriptions, and the captions above the rows."""
 
 from __future__ import annotations
 
@@ -8,28 +8,40 @@ from typing import Final
 from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QFrame, QHBoxLayout, QSizePolicy, QVBoxLayout, QWidget
 
-from wizard.choices.current_setup.equipment import STORAGE_PATH, is_dated_with_import
 from wizard.model.inputs.project import Project
-from wizard.model.parts.servers import Server
-from wizard.model.values.text import Text
-from wizard.ui.current_setup.equipment_kinds import EquipmentKind
+from wizard.ui.current_setup.equipment_kinds import EquipmentKind, RowTick
 from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import localise, tr
-from wizard.ui.widgets.base import create_button, create_label, set_style_property, show_text
+from wizard.ui.widgets.base import create_button, create_label, not_none, set_style_property, show_text
 from wizard.ui.widgets.collapsible import LinkedSection
-from wizard.ui.widgets.fields.form import CheckField
+from wizard.ui.widgets.fields.form import CheckField, ValueAccessor
 from wizard.ui.widgets.fields.record_fields import PartLine, RecordFields
 
-BUTTONS_WIDTH: Final = 100
+_BUTTONS_WIDTH: Final = 100
+_REMOVE_WIDTH: Final = 30
 FIELD_GAP: Final = 7
-_KEEP_SHARE: Final = 130
-_MIN_WIDTHS: Final = {"count": 46, "kind": 136, "memory": 92, "year": 112, "redundant": 112, "site": 100, "keep": 96}
+_TICK_SHARE: Final = 130
+_MIN_WIDTHS: Final = {
+    "count": 46,
+    "kind": 136,
+    "memory": 92,
+    "year": 112,
+    "redundant": 112,
+    "site": 100,
+    "tick": 96,
+    "due": 96,
+}
 """These cells do not give way in a narrow window, or their text would be cut off."""
+
+
+def buttons_width(kind: EquipmentKind) -> int:
+    """Return the width of the buttons at the end of a row."""
+    return _BUTTONS_WIDTH if kind.details else _REMOVE_WIDTH
 
 
 def _line_up(kind: EquipmentKind, cells: Mapping[str, QWidget], buttons: QWidget) -> QHBoxLayout:
     """Give each cell its column's share of the width, whatever it holds, so that all rows line up."""
-    shares = {column.key: column.width for column in kind.columns} | {"keep": _KEEP_SHARE}
+    shares = {column.key: column.width for column in kind.columns} | {"tick": _TICK_SHARE}
     line = QHBoxLayout()
     line.setContentsMargins(0, 0, 0, 0)
     line.setSpacing(FIELD_GAP)
@@ -39,7 +51,7 @@ def _line_up(kind: EquipmentKind, cells: Mapping[str, QWidget], buttons: QWidget
         cell.setSizePolicy(policy)
         cell.setMinimumWidth(_MIN_WIDTHS.get(key, 0))
         line.addWidget(cell, shares[key])
-    buttons.setFixedWidth(BUTTONS_WIDTH)
+    buttons.setFixedWidth(buttons_width(kind))
     line.addWidget(buttons)
     return line
 
@@ -53,10 +65,6 @@ def _slot_for(widget: QWidget) -> QWidget:
     return slot
 
 
-def _asks_for_year(project: Project, record: object) -> bool:
-    return not (isinstance(record, Server) and is_dated_with_import(project, record))
-
-
 class EquipmentCaptions(QWidget):
     """The name of each column."""
 
@@ -67,17 +75,18 @@ class EquipmentCaptions(QWidget):
         for label in self._labels.values():
             label.setAlignment(Qt.AlignmentFlag.AlignBottom)
         cells: dict[str, QWidget] = dict(self._labels)
-        if kind.path == STORAGE_PATH:
-            cells["keep"] = QWidget()
+        if kind.tick is not None:
+            cells["tick"] = QWidget()
         self.setLayout(_line_up(kind, cells, QWidget()))
 
     def show_columns(self, project: Project, rows: Iterable[EquipmentRow]) -> None:
         """Name the columns that some row has."""
-        has_year = any(_asks_for_year(project, row.record.stored) for row in rows)
+        records = [row.record.stored for row in rows]
         for column in self._kind.columns:
             label = self._labels[column.key]
             label.setVisible(column.applies_to(project))
-            label.setText(localise(column.title) if has_year or column.key != "year" else "")
+            is_asked = any(self._kind.asks(column.key, project, record) for record in records)
+            label.setText(localise(column.title) if is_asked else "")
 
 
 class EquipmentRow(QFrame):
@@ -98,10 +107,10 @@ class EquipmentRow(QFrame):
         self.record.shown.connect(self._show_state)
         self._describe_lines()
         self._cells = {key: _slot_for(field) for key, field in self.record.fields.items()}
-        self.keep: CheckField | None = None
-        if kind.path == STORAGE_PATH:
-            self.keep = CheckField(session, f"{path}.keep", Text("Keep"))
-            self._cells["keep"] = _slot_for(self.keep)
+        self.tick: CheckField | None = None
+        if kind.tick is not None:
+            self.tick = self._create_tick(kind.tick, path)
+            self._cells["tick"] = _slot_for(self.tick)
         self.details = LinkedSection(tr("Details"), name=f"details-{path}", has_arrow=True)
         self.details.body.setContentsMargins(0, 6, 0, 2)
         self.details.toggled.connect(self._on_details_toggled)
@@ -114,6 +123,15 @@ class EquipmentRow(QFrame):
         column.addLayout(_line_up(kind, self._cells, self._create_buttons()))
         column.addWidget(self.message)
         column.addWidget(self.details)
+
+    def _create_tick(self, tick: RowTick, path: str) -> CheckField:
+        accessor = None
+        if (store := tick.store) is not None:
+            accessor = ValueAccessor(
+                lambda project: getattr(self._kind.read(project, self._row), tick.key, None),
+                lambda project, is_ticked: store(project, is_ticked, self._row),
+            )
+        return CheckField(self._session, f"{path}.{tick.key}", tick.title, accessor=accessor)
 
     def _describe_lines(self) -> None:
         for column in self._kind.columns:
@@ -141,31 +159,46 @@ class EquipmentRow(QFrame):
     def focus_first_field(self) -> None:
         next(iter(self.record.fields.values())).setFocus(Qt.FocusReason.TabFocusReason)
 
-    def show_row(self, *, asks_to_keep: bool) -> None:
+    def show_row(self) -> None:
         """Show the stored row or its rejected input."""
         project = self._session.project
         stored = self.record.stored
         self.record.refresh()
         for column in self._kind.columns:
             self._cells[column.key].setVisible(column.applies_to(project))
-        if "year" in self.record.fields:
-            self.record.fields["year"].setVisible(_asks_for_year(project, stored))
-        if self.keep is not None:
-            self.keep.setVisible(asks_to_keep and stored is not None)
+        for key in self._kind.asked_if:
+            self.record.fields[key].setVisible(self._kind.asks(key, project, stored))
+        if self.tick is not None:
+            self.tick.setVisible(stored is not None and not_none(self._kind.tick).is_asked(project, stored))
+            self.tick.show_error("")
             if stored is not None:
-                self.keep.refresh()
+                self.tick.refresh()
+
+    def _mark_doubts(self) -> str:
+        """Frame the assumed values of a stored row in amber, and return what is to be said about them."""
+        sentences = []
+        for key, describe in self._kind.doubts.items():
+            if (doubt := describe(self.record.stored)) is not None:
+                control = not_none(self.record.fields[key].focusProxy())
+                set_style_property(control, "unanswered", True)
+                control.setAccessibleDescription(localise(doubt))
+                sentences.append(localise(doubt))
+        return " ".join(sentences)
 
     def _show_state(self) -> None:
         record = self.record
         is_stored = record.stored is not None
-        self.details.button.setVisible(is_stored)
+        self.details.button.setVisible(is_stored and bool(self._kind.details))
         self.remove.setVisible(is_stored or record.rejected is not None or self._row > 0)
         message = record.problem.message
         if record.problem.is_incomplete and is_stored:
             message = tr("This row is incomplete, so its last values still apply. Fill in the marked fields.")
         elif record.problem.is_incomplete:
             message = tr("This row is incomplete, so it is not used yet. Fill in the marked fields, or remove the row.")
-        set_style_property(self.message, "level", "warning" if record.problem.is_incomplete else "blocker")
+        elif is_stored and record.rejected is None:
+            message = self._mark_doubts()
+        is_invalid = bool(record.problem.message) and not record.problem.is_incomplete
+        set_style_property(self.message, "level", "blocker" if is_invalid else "warning")
         show_text(self.message, message)
 
     def _on_remove(self) -> None:

@@ -8,6 +8,7 @@ from typing import Final
 from wizard.choices.current_setup.hardware_ways import PlannedCluster, has_reuse_rows, reusable_clusters
 from wizard.choices.current_setup.overview import has_imported_hosts
 from wizard.choices.current_setup.reuse_questions import MAX_COUNTS, RETIRE_PATH, count_servers
+from wizard.choices.current_setup.subscriptions import asks_for_subscriptions
 from wizard.choices.current_setup.switches import CONNECTOR_PATH
 from wizard.model.inputs.project import Project
 from wizard.model.values.text import Text
@@ -26,7 +27,6 @@ _IMPORTED_PATHS: Final = (
     "existing.topology",
     "existing.replication",
     "existing.version",
-    "existing.subscription",
 )
 
 
@@ -68,6 +68,8 @@ class RareEquipment(MoreSection):
             self.topics = tr("Witness, other switch speeds, an offer for backup only")
         else:
             self.topics = tr("Witness, other switch speeds")
+        if not asks_for_subscriptions(project):
+            self.topics = tr("{topics}, Proxmox subscriptions", topics=self.topics)
         super().refresh()
 
 

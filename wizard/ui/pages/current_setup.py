@@ -7,11 +7,12 @@ from functools import partial
 from typing import Final
 
 from PySide6.QtCore import Signal
-from PySide6.QtWidgets import QSizePolicy, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QApplication, QSizePolicy, QVBoxLayout, QWidget
 
 from wizard.choices.current_setup.array_outlook import clusters_to_decide
 from wizard.choices.current_setup.overview import describe_export_time, has_imported_estate, has_imported_hosts
 from wizard.choices.current_setup.prices import TodayPrices, today_prices
+from wizard.choices.current_setup.subscriptions import SUBSCRIPTIONS_PATH, asks_for_subscriptions
 from wizard.documents.drawings.equipment import export_file_scene
 from wizard.flow.steps import StepId, StepProblem
 from wizard.model.imported.vm_proposals import open_proposal_count
@@ -24,6 +25,7 @@ from wizard.ui.current_setup.equipment import EquipmentCard
 from wizard.ui.current_setup.estate import EstateCard
 from wizard.ui.current_setup.moves import MovesCard
 from wizard.ui.current_setup.rare_equipment import RareEquipment
+from wizard.ui.current_setup.subscriptions import SubscriptionsCard
 from wizard.ui.current_setup.switches import ExistingSwitches
 from wizard.ui.current_setup.ways import HardwareWays
 from wizard.ui.inventory.drop_hint import DropHint
@@ -46,6 +48,7 @@ _LEAD: Final = Text(
 _LEAD_WITH_QUESTIONS: Final = Text(
     "Answer {n:open question|open questions} on the imported VMs. Then enter any equipment that could be reused."
 )
+_RENEWAL_LEAD: Final = Text("This offer only renews subscriptions. Your other entries are saved, but not used.")
 _MIN_CARD_WIDTH: Final = 330
 
 
@@ -83,6 +86,10 @@ class TodayPage(Page):
         self.switches = ExistingSwitches(session)
         self.equipment.add(self.switches)
         yield self.equipment
+        self.subscriptions = SubscriptionsCard(session)
+        self.subscriptions.rows.rearranged.connect(self._update_tab_order)
+        self.dim_while_outdated(self.subscriptions.sentence)
+        yield self.subscriptions
         self.ways = HardwareWays(session)
         self.ways.cluster_selected.connect(self._on_cluster_selected)
         self.ways.rows.rearranged.connect(self._update_tab_order)
@@ -96,6 +103,13 @@ class TodayPage(Page):
         self.more.toggled.connect(self._refresh_equipment)
         self.register_refreshable(self.more)
         yield self.more
+
+    @property
+    def initial_focus(self) -> QWidget | None:
+        """The first subscription, if the offer only renews."""
+        if not self.session.project.existing.renewal_only:
+            return None
+        return self.subscriptions.rows.rows[0].record.fields["product"]
 
     def _create_drop_area(self) -> QWidget:
         self.drop_area = DropHint(
@@ -142,8 +156,12 @@ class TodayPage(Page):
         lead = describe_export_time(project) if is_imported else _LEAD
         if not is_imported and (questions := open_proposal_count(project)):
             lead = _LEAD_WITH_QUESTIONS.filled(n=questions)
-        self.set_lead(localise(lead))
+        is_renewal_only = project.existing.renewal_only
+        self.set_lead(localise(_RENEWAL_LEAD if is_renewal_only else lead))
         self._fold_equipment()
+        self._fold_subscriptions()
+        for card in (self.estate, self.equipment, self.ways, self._vm_cards, self.more):
+            card.setEnabled(not is_renewal_only)
         self._refresh_equipment()
         yield from super().refresh_in_steps()
         self.drop_area.setVisible(is_explicitly_hidden(self.ways) and project.inventory is None and not is_imported)
@@ -160,6 +178,27 @@ class TodayPage(Page):
         """Leave out the rows while they are folded away: building them would delay the cards."""
         if not self._is_equipment_folded():
             self.equipment.refresh()
+        if self.more.is_open or not self.more.isAncestorOf(self.subscriptions):
+            self.subscriptions.refresh()
+
+    def _fold_subscriptions(self) -> None:
+        """Put the card under More, unless the customer uses Proxmox. It does not move while the user types in it."""
+        project = self.session.project
+        card = self.subscriptions
+        is_wanted = asks_for_subscriptions(project)
+        if is_wanted != self.more.isAncestorOf(card):
+            return
+        focused = QApplication.focusWidget()
+        has_focus = focused is not None and card.isVisible() and card.isAncestorOf(focused)
+        if has_focus and not project.existing.renewal_only:
+            return
+        if is_wanted:
+            self.column.insertWidget(self.column.indexOf(self.ways), card)
+        else:
+            self.more.body.addWidget(card)
+        card.show()
+        if has_focus:
+            card.only.setFocus()
 
     def _update_tab_order(self) -> None:
         set_visual_tab_order(self)
@@ -185,6 +224,10 @@ class TodayPage(Page):
 
     def show_problems(self, problems: Sequence[StepProblem]) -> bool:
         """Lead to an unfinished row first, or to the details that hold invalid input."""
+        if self.is_built and any(problem.field.startswith(SUBSCRIPTIONS_PATH) for problem in problems):
+            self.subscriptions.refresh()
+            if self.subscriptions.rows.show_problem():
+                return True
         concerns_equipment = any(problem.field.startswith("existing") for problem in problems)
         if problems and self.is_built and (concerns_equipment or not self._is_equipment_folded()):
             self.equipment.refresh()
@@ -195,6 +238,7 @@ class TodayPage(Page):
     def _show_result(self) -> None:
         if self.is_built:
             self.ways.show_verdict()
+            self.subscriptions.show_result()
             self.more.witness.refresh()
             self.refresh_dimmers()
             self.pricer.update()
@@ -209,6 +253,8 @@ class TodayPage(Page):
 
     def _prices(self, pricer: ChangePricer) -> Iterator[TodayPrices]:
         project = pricer.project
+        if project.existing.renewal_only:
+            return iter((TodayPrices(),))
         clusters = clusters_to_decide(project)
         shown = self.ways.cluster if self.is_built else None
         cluster = next(iter(clusters), None)

@@ -10,7 +10,7 @@ from PySide6.QtGui import QColor, QFont, QFontMetrics, QKeyEvent, QPainter, QPai
 from PySide6.QtWidgets import QAbstractButton, QSizePolicy, QVBoxLayout, QWidget
 
 from wizard.flow.outcome import estimate_price
-from wizard.flow.steps import BUDGET_VERDICT, StepId, StepProblem, WizardStep, shown_steps
+from wizard.flow.steps import BUDGET_VERDICT, NOT_NEEDED, StepId, StepProblem, WizardStep, is_step_used, shown_steps
 from wizard.model.labels.names import join_texts
 from wizard.model.values.text import Text
 from wizard.ui import theme
@@ -30,6 +30,7 @@ _PADDING = 12
 _BADGE_SIZE: Final = 22.0
 _TEXT_X: Final = 50
 _TEXT_END: Final = 4
+_DISABLED_OPACITY: Final = 0.5
 
 
 class StepButton(QAbstractButton):
@@ -92,7 +93,9 @@ class StepButton(QAbstractButton):
     def paintEvent(self, event: QPaintEvent) -> None:
         """Draw the step."""
         painter = QPainter(self)
-        background = "hover" if self.underMouse() else None
+        if not self.isEnabled():
+            painter.setOpacity(_DISABLED_OPACITY)
+        background = "hover" if self.underMouse() and self.isEnabled() else None
         draw_background(painter, self, "accent-soft" if self.current else background)
         self._draw_badge(painter)
         self._draw_labels(painter)
@@ -200,6 +203,10 @@ class StepRail(QWidget):
         """Show the state of every step."""
         session = self._session
         for index, button in enumerate(self.buttons):
+            button.setEnabled(is_step_used(session.project, button.step.id))
+            if not button.isEnabled():
+                button.show_state("open", localise(NOT_NEEDED), "", current=False)
+                continue
             problems = self._shown_problems(button.step)
             blocking = [problem for problem in problems if problem.blocking]
             state = self._state(button.step, problems)
@@ -256,11 +263,12 @@ class StepRail(QWidget):
     def keyPressEvent(self, event: QKeyEvent) -> None:
         """Move the focus up and down."""
         move = {Qt.Key.Key_Down: 1, Qt.Key.Key_Up: -1}.get(Qt.Key(event.key()))
-        focused = next((number for number, button in enumerate(self.buttons) if button.hasFocus()), None)
+        buttons = [button for button in self.buttons if button.isEnabled()]
+        focused = next((number for number, button in enumerate(buttons) if button.hasFocus()), None)
         if move is None or focused is None:
             super().keyPressEvent(event)
             return
-        self.buttons[(focused + move) % len(self.buttons)].setFocus(Qt.FocusReason.TabFocusReason)
+        buttons[(focused + move) % len(buttons)].setFocus(Qt.FocusReason.TabFocusReason)
 
     def _on_clicked(self) -> None:
         sender = self.sender()

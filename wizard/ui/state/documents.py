@@ -11,7 +11,13 @@ from PySide6.QtCore import QObject, Signal
 
 from wizard.documents.offer.editions import DocumentKind
 from wizard.flow.document_defaults import save_chosen_chapters, save_column_layout
-from wizard.flow.export_options import DEFAULT_ORDER, Order, order_for_bid, order_for_document
+from wizard.flow.export_options import (
+    DEFAULT_ORDER,
+    Order,
+    describe_unfit_for_renewal,
+    order_for_bid,
+    order_for_document,
+)
 from wizard.model.inputs.offer_terms import OfferMode
 from wizard.model.values.faults import Fault
 from wizard.ui.state.services import Services
@@ -21,6 +27,10 @@ if TYPE_CHECKING:
     from wizard.tender.service import PreparedBid
 
 _SETTING: Final = "export_document"
+
+
+def _without_pictures(order: Order) -> Order:
+    return replace(order, kinds=tuple(kind for kind in order.kinds if not describe_unfit_for_renewal(None, (kind,))))
 
 
 class DocumentSelection(QObject):
@@ -98,6 +108,13 @@ class DocumentSelection(QObject):
             with suppress(Fault):  # if the settings cannot be saved, the choice still applies to this project
                 save_chosen_chapters(order, self._offer_mode())
         self.order_changed.emit()
+
+    def limit_to_renewal(self) -> None:
+        """Deselect the documents and formats that an offer without a design does not have."""
+        if describe_unfit_for_renewal(self.current, ()) is not None:
+            self.current = "offer"
+        self.order = _without_pictures(self.order)
+        self._orders = {document: _without_pictures(order) for document, order in self._orders.items()}
 
     def start_project(self) -> None:
         """Forget the selection. The next document has the saved chapters, or else those of a bid or a revision."""

@@ -8,6 +8,7 @@ from wizard.flow.steps import (
     WIZARD_STEPS,
     StepProblem,
     WizardStep,
+    is_step_used,
     shown_step,
     shown_steps,
     step_for_field,
@@ -26,6 +27,8 @@ _COST_PATHS: Final = ("offer.position", "offer.margin", "offer.markup", "offer.u
 
 def step_problems(session: Session, step: WizardStep) -> list[StepProblem]:
     """Return a step's problems: invalid input, sizing errors and open questions."""
+    if not is_step_used(session.project, step.id):
+        return []
     result = [
         StepProblem(path, _describe_rejected(path, rejected), blocking=True)
         for path, rejected in session.rejected_inputs.items()
@@ -33,7 +36,7 @@ def step_problems(session: Session, step: WizardStep) -> list[StepProblem]:
     ]
     from_step = step.problems(session.project, session.assessment)
     result += from_step
-    if not session.plain:
+    if not session.plain and not session.project.existing.renewal_only:
         result += open_question_problems(session.project, step.id)
         result += customer_problems(session.project, step.id)
     # An unreadable catalogue is no fault of any step, and has its own warning above them.

@@ -24,6 +24,7 @@ from wizard.flow.export_options import (
     FILE_KINDS,
     SLIDE_KINDS,
     FileKind,
+    describe_unfit_for_renewal,
     has_priced_files,
     kinds_of_document,
 )
@@ -184,9 +185,10 @@ class FileOptions(QWidget):
                 field.setVisible(document_of(order.edition or "offer") == "offer")
             else:
                 field.setVisible(name == "paper_size" or order.edition != "request")
-        if (order, mode, why_only_formats) == self._shown:
+        is_renewal_only = self._session.project.existing.renewal_only
+        if (order, mode, why_only_formats, is_renewal_only) == self._shown:
             return
-        self._shown = (order, mode, why_only_formats)
+        self._shown = (order, mode, why_only_formats, is_renewal_only)
         self._order = order
         self._mode = mode
         edition, chapters = resolve_edition(order, mode)
@@ -194,9 +196,11 @@ class FileOptions(QWidget):
         for kind, checkbox in self.kind_checkboxes.items():
             set_checked_silently(checkbox, kind in order.kinds)
             checkbox.setEnabled(kind in kinds_of_document(edition) and not (why_only_formats and kind in BID_KINDS))
+            if is_renewal_only and describe_unfit_for_renewal(None, (kind,)):
+                checkbox.setEnabled(False)
         self.note.setText(why_only_formats)
         self.note.setVisible(bool(why_only_formats))
-        self.chapters_section.setVisible(has_chapter_choice(edition) and not why_only_formats)
+        self.chapters_section.setVisible(has_chapter_choice(edition) and not why_only_formats and not is_renewal_only)
         self._show_chapters(chapters, is_annex=edition == "annex")
         self.advanced_section.setVisible(not is_request and not why_only_formats)
         is_bid = mode == "tender"
@@ -206,7 +210,7 @@ class FileOptions(QWidget):
         self._csv_layout_field.setVisible(has_priced_files(edition))
         set_checked_silently(self.explore_checkbox, order.explore)
         # No other document prints the variants.
-        self.explore_checkbox.setVisible(edition == "offer")
+        self.explore_checkbox.setVisible(edition == "offer" and not is_renewal_only)
         clear_layout(self._file_pickers)
         signing_note = "" if can_sign() else tr("requires the [sign] extra")
         self._add_file_picker(0, "certificate", tr("Signature"), order.certificate, signing_note)

@@ -93,6 +93,7 @@ class AddItemMenu(QMenu):
             if action is not self._search_action:
                 applies = action.data() not in ACCESSORIES or action.data() in lacking
                 action.setVisible(applies and not self.search.is_searching)
+        self.propose_action.setEnabled(not self._session.project.existing.renewal_only)
         if self.isVisible():  # Hiding entries makes the menu forget where the arrow keys start.
             self.setActiveAction(self._search_action)
 

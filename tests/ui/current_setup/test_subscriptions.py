@@ -1,0 +1,106 @@
+"""The card of the existing subscriptions, and the window while an offer only renews them."""
+
+from dataclasses import replace
+from datetime import date
+
+import pytest
+from PySide6.QtWidgets import QAbstractButton, QPushButton
+
+from tests.support.renewals import BACKUP_KEY, NODE_KEYS, RENEWAL_DAY, renewal_project
+from wizard.app import build_services
+from wizard.flow.steps import StepId
+from wizard.model.inputs.answers import with_answer
+from wizard.offer.checks.open_questions import describe_due_renewals
+
+pytestmark = pytest.mark.slow
+
+
+@pytest.fixture
+def seller(open_window):
+    return open_window(replace(build_services(), today=lambda: RENEWAL_DAY))
+
+
+def open_card(seller, project):
+    seller.session.open(project, None)
+    seller.go(StepId.EXISTING)
+    seller.wait()
+    return seller.window.view.pages[StepId.EXISTING].subscriptions
+
+
+def ticks(seller):
+    return [row.renew for row in seller.session.project.existing.subscriptions]
+
+
+def test_the_card_prices_the_renewal_and_offers_a_common_end_date(seller):
+    card = open_card(seller, renewal_project())
+    assert ticks(seller) == [True, False]
+    assert not seller.session.dirty
+    assert "Renewing for 3 years costs 4,950 EUR." in card.sentence.text()
+    total = seller.session.offer_total()
+    seller.click(card.common_end)
+    seller.wait()
+    (item,) = (line for line in seller.session.make_offer().lines if line.key == "common-end-date")
+    assert item.on_request
+    assert seller.session.offer_total() == total
+    assert not card.common_end.isVisible()
+
+
+def test_a_new_date_decides_the_tick_and_a_bad_one_changes_nothing(seller):
+    open_card(seller, renewal_project(NODE_KEYS, BACKUP_KEY | {"assumed": True}))
+    assert "This due date is assumed" in seller.words()
+    seller.fill("existing.subscriptions.1.due", "2027-02-01")
+    assert ticks(seller) == [True, True]
+    assert "This due date is assumed" not in seller.words()
+    rows = seller.session.project.existing.subscriptions
+    seller.fill("existing.subscriptions.0.due", "2072-03-01")
+    seller.press("Tab")
+    assert "more than 10 years away" in seller.words()
+    assert seller.session.project.existing.subscriptions == rows
+
+
+def test_a_row_that_has_become_due_is_only_proposed_in_the_currency_of_the_offer(seller):
+    project = renewal_project(NODE_KEYS | {"renew": False})
+    card = open_card(seller, with_answer(project, "offer.currency", {"code": "CHF", "rate": "2", "date": RENEWAL_DAY}))
+    assert ticks(seller) == [False]
+    assert "adds 9,900 CHF" in card.proposal.text()
+    assert len(list(describe_due_renewals(seller.session.make_offer()))) == 1
+
+
+def test_a_stored_level_becomes_a_row_when_it_is_edited(seller):
+    open_card(seller, renewal_project(subscriptions=(), subscription="basic"))
+    seller.fill("existing.subscriptions.0.due", "2027-03-01")
+    existing = seller.session.project.existing
+    (row,) = existing.subscriptions
+    assert (existing.subscription, row.level, row.count, row.due) == (None, "basic", 3, date(2027, 3, 1))
+
+
+def test_a_renewal_alone_keeps_one_tick_and_skips_the_design(seller):
+    card = open_card(seller, renewal_project(BACKUP_KEY))
+    view = seller.window.view
+    seller.click(card.only.checkbox)
+    seller.click(card.rows.rows[0].tick.checkbox)
+    assert ticks(seller) == [True]
+    assert "Tick another row first." in seller.words()
+    assert not seller.step(StepId.DESIGN).isEnabled()
+    for step in (StepId.BUDGET, StepId.OFFER):
+        view.go_next()
+        seller.wait()
+        assert view.step is step
+    seller.press("Ctrl+E")
+    seller.wait()
+    assert seller.session.documents.current == "offer"
+    assert not seller.found(QPushButton, "document-slides").isEnabled()
+    seller.session.undo()
+    assert seller.step(StepId.DESIGN).isEnabled()
+
+
+def test_the_start_page_leads_to_the_first_row_of_a_renewal(seller):
+    seller.window.show_start()
+    seller.click(seller.window.start_page.findChild(QAbstractButton, "start-renewal"))
+    seller.wait()
+    assert seller.field("existing.subscriptions.0.product").isAncestorOf(seller.focus())
+    seller.fill("existing.subscriptions.0.count", "3")
+    seller.choose("existing.subscriptions.0.level", "Standard")
+    seller.fill("existing.subscriptions.0.due", "2027-03-01")
+    seller.wait()
+    assert seller.session.offer_total() == 1650
