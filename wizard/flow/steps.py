@@ -142,7 +142,7 @@ def _existing_summary(project: Project, assessment: Assessment | None) -> Text |
         return Text("renewal only")
     if project.existing.servers:
         return Text("{n:server|servers}", n=sum(server.count for server in project.existing.servers))
-    if project.existing.keep_nodes:
+    if project.existing.keep_nodes or project.existing.configuration is not None:
         return Text("servers reused")
     if project.existing.storage:
         return Text("{n:storage system|storage systems}", n=len(project.existing.storage))

@@ -4,13 +4,14 @@ from __future__ import annotations
 
 from typing import Final
 
+from wizard.choices.current_setup.installed import describe_installed_hardware
 from wizard.ui.current_setup.controls import GAP
 from wizard.ui.current_setup.equipment_kinds import STORAGE_KIND, server_kind
 from wizard.ui.current_setup.equipment_list import EquipmentList
 from wizard.ui.current_setup.storage import ImportedDatastores
 from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import localise
-from wizard.ui.widgets.base import CARD_PADDING, Card, create_label, create_separator
+from wizard.ui.widgets.base import CARD_PADDING, Card, create_label, create_separator, show_text
 from wizard.ui.widgets.fields.project_fields import ConditionalFields, create_field
 
 _PROXMOX_PATHS: Final = ("existing.topology", "existing.version", "existing.replication")
@@ -26,6 +27,8 @@ class EquipmentCard(Card):
         self.body.setContentsMargins(CARD_PADDING, GAP, CARD_PADDING, GAP)
         self.body.setSpacing(8)
         self.servers = EquipmentList(session, server_kind(session.services.today().year))
+        self.installed = create_label("", wrap=True)
+        self.servers.column.insertWidget(1, self.installed)
         self._hypervisor = create_field(session, "existing.hypervisor").without_label()
         self._hypervisor.setFixedWidth(_HYPERVISOR_WIDTH)
         self._hypervisor_label = create_label(localise(self._hypervisor.name), "caption")
@@ -45,6 +48,9 @@ class EquipmentCard(Card):
     def refresh(self) -> None:
         """Show the project's equipment. A field that does not apply stays while it holds a value."""
         existing = self._session.project.existing
+        installed = describe_installed_hardware(self._session.project)
+        show_text(self.installed, localise(installed))
+        self.servers.starts_with_empty_row = installed is None
         for widget in (self.servers, self._hypervisor, self._datastores, self.storage):
             widget.refresh()
         for part in (self._hypervisor_label, self._hypervisor):

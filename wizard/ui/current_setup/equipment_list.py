@@ -34,6 +34,8 @@ class EquipmentList(QWidget):
         self._session = session
         self._kind = kind
         self.rows: dict[int, EquipmentRow] = {}
+        self.starts_with_empty_row = True
+        """False while the owner describes the equipment in another way."""
         self._limit = _FIRST_ROWS
         self._added: int | None = None
         """The position of the empty row that the user asked for."""
@@ -89,6 +91,7 @@ class EquipmentList(QWidget):
         else:
             self._details.show_row(self._open)
         self._captions.show_columns(project, self.rows.values())
+        self._captions.setVisible(bool(self.rows))
         self._show_foot(count)
 
     def _rejected_by_row(self) -> list[tuple[int, str]]:
@@ -110,7 +113,8 @@ class EquipmentList(QWidget):
         wanted = set(range(min(count, self._limit)))
         wanted.update(row for row in self.rows if row < count)
         wanted.update(row for row, _ in self._rejected_by_row())
-        if count in (0, self._added) or self._kind.new_path in self._session.rejected_inputs:
+        is_first = count == 0 and self.starts_with_empty_row
+        if is_first or count == self._added or self._kind.new_path in self._session.rejected_inputs:
             wanted.add(count)
         return wanted
 
@@ -135,7 +139,7 @@ class EquipmentList(QWidget):
 
     def _show_foot(self, count: int) -> None:
         self.paste_error.hide()
-        self._hint.setVisible(count == 0)
+        self._hint.setVisible(count == 0 and bool(self.rows))
         self.add_button.setVisible(count > 0)
         hidden = count - sum(row < count for row in self.rows)
         self.show_all.setVisible(hidden > 0)
