@@ -230,9 +230,9 @@ class StepRail(QWidget):
     def _is_untouched(self, step: WizardStep) -> bool:
         """Return whether the project is new, and so must not greet the user with an error."""
         session = self._session
-        return (
-            not session.project.can_be_sized and not session.rejected_inputs and session.navigation.visited <= {step.id}
-        )
+        existing = session.project.existing
+        has_input = bool(existing.subscriptions) if existing.renewal_only else session.project.can_be_sized
+        return not has_input and not session.rejected_inputs and session.navigation.visited <= {step.id}
 
     def _shown_problems(self, step: WizardStep) -> list[StepProblem]:
         if self._is_untouched(step):
