@@ -104,3 +104,16 @@ def test_the_start_page_leads_to_the_first_row_of_a_renewal(seller):
     seller.fill("existing.subscriptions.0.due", "2027-03-01")
     seller.wait()
     assert seller.session.offer_total() == 1650
+
+
+def test_a_row_entered_under_more_is_not_folded_away(seller):
+    card = open_card(seller, renewal_project(subscriptions=(), hypervisor="vmware", topology=None))
+    more = seller.window.view.pages[StepId.EXISTING].more.button
+    assert not card.isVisible()
+    for _ in range(3):
+        seller.click(more)
+    seller.choose("existing.subscriptions.0.level", "Basic")
+    seller.fill("existing.subscriptions.0.count", "12")
+    assert seller.session.project.existing.subscriptions[0].count == 12
+    seller.click(more)
+    assert card.isVisible()

@@ -8,7 +8,7 @@ from typing import Final
 from wizard.choices.current_setup.hardware_ways import PlannedCluster, has_reuse_rows, reusable_clusters
 from wizard.choices.current_setup.overview import has_imported_hosts
 from wizard.choices.current_setup.reuse_questions import MAX_COUNTS, RETIRE_PATH, count_servers
-from wizard.choices.current_setup.subscriptions import asks_for_subscriptions
+from wizard.choices.current_setup.subscriptions import SUBSCRIPTIONS_PATH, asks_for_subscriptions
 from wizard.choices.current_setup.switches import CONNECTOR_PATH
 from wizard.model.inputs.project import Project
 from wizard.model.values.text import Text
@@ -37,6 +37,7 @@ class RareEquipment(MoreSection):
         card = Card()
         super().__init__("", card)
         self._session = session
+        self.unnamed_paths = (SUBSCRIPTIONS_PATH,)
         self.witness = WitnessField(session)
         speed = create_field(session, _SPEED_PATH, Text("Exact switch speed"))
         self._fields = ConditionalFields(session, self.witness, speed, RETIRE_PATH, columns=3)
@@ -58,7 +59,7 @@ class RareEquipment(MoreSection):
         self._keep.setVisible(asks_to_keep)
         self._keep.refresh()
         self.unnamed_paths = () if _SPEED_PATH in self._session.rejected_inputs else (_SPEED_PATH,)
-        self.unnamed_paths += (CONNECTOR_PATH,)
+        self.unnamed_paths += (CONNECTOR_PATH, SUBSCRIPTIONS_PATH)
         if has_imported_hosts(project):
             self.unnamed_paths += _IMPORTED_PATHS
             self.topics = tr("Details of servers and storage, witness, other switch speeds")

@@ -100,6 +100,7 @@ class TodayPage(Page):
         yield self._create_drop_area()
         yield self._create_vm_cards()
         self.more = RareEquipment(session)
+        self.more.toggled.connect(self._fold_subscriptions)
         self.more.toggled.connect(self._refresh_equipment)
         self.register_refreshable(self.more)
         yield self.more
