@@ -5,7 +5,7 @@ import pytest
 from tests.support.deals import Deal, deal_of
 from tests.support.documents.reading import pdf_pages
 from wizard.choices.current_setup.hardware_ways import reusable_clusters
-from wizard.choices.current_setup.reuse_questions import price_answer, price_answers, reuse_questions
+from wizard.choices.current_setup.reuse_questions import is_refused, price_answer, price_answers, reuse_questions
 from wizard.choices.current_setup.reuse_words import answer_title, describe_gaps, describe_unpriced
 from wizard.choices.sites.site_choices import row_change
 from wizard.documents.pdf.document import pdf
@@ -155,3 +155,13 @@ def test_the_offer_for_two_rooms_says_what_the_spare_server_does(key, sentences)
     click(deal.apply(row_change("pair", ENGLISH).apply(deal.project)), key)
     text = " ".join(" ".join(pdf_pages(pdf(deal.offer, ENGLISH, edition="offer"))).split())
     assert [sentence for sentence in sentences if sentence not in text] == []
+
+
+@pytest.mark.slow
+def test_keeping_servers_that_the_offer_would_replace_anyway_is_refused():
+    deal = deal_with_hosts(guests=10)
+    assert not is_refused(questions_of(deal)["nodes"], prices_of(deal)["nodes-3"][1])
+    deal.apply(row_change("pair", ENGLISH).apply(deal.project))
+    _, price = prices_of(deal)["nodes-3"]
+    assert is_refused(questions_of(deal)["nodes"], price)
+    assert price.way.obstacle is not None

@@ -175,6 +175,11 @@ def price_answer(pricer: ChangePricer, cluster: PlannedCluster, answer: ReuseAns
     return pricer.price(change)
 
 
+def is_refused(question: ReuseQuestion, price: ReusePrice) -> bool:
+    """Return whether an answer would only select itself, while the offer went on with new servers."""
+    return question.subject == "nodes" and price.way.design is None and price.change.design is not None
+
+
 def _with_spare(pricer: ChangePricer, before: SpareRole | None, after: SpareRole | None) -> Project:
     """Return the project with a role for the spare server. The backups move as they do under Availability."""
     project = pricer.project

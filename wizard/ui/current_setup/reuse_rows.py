@@ -16,6 +16,7 @@ from wizard.choices.current_setup.reuse_questions import (
     ReusePrice,
     ReuseQuestion,
     Subject,
+    is_refused,
     price_answer,
     reuse_questions,
 )
@@ -23,7 +24,7 @@ from wizard.choices.current_setup.reuse_words import answer_title, describe_spar
 from wizard.choices.current_setup.way_facts import describe_way
 from wizard.model.results.change_pricing import Change, ChangePricer, PricedChange
 from wizard.ui.state.session import Session
-from wizard.ui.text.i18n import escape_tooltip, localise
+from wizard.ui.text.i18n import escape_tooltip, localise, tr
 from wizard.ui.text.screen_reader import set_accessible_description
 from wizard.ui.widgets.base import create_label
 from wizard.ui.widgets.fields.segments import WrappingSegments
@@ -131,6 +132,10 @@ class ReuseRows(QWidget):
             return
         row.buttons[key].setFocus()  # A screen reader toggles it while the focus is still in a field.
         price = self._prices.get(key)
+        if price is not None and is_refused(question, price):
+            row.show_choice(question.chosen)
+            session.notice.emit(tr("Your choice was not applied: {reason}", reason=price.way.obstacle))
+            return
         session.choose(partial(_price_click, key=key), None if price is None else price.change)
 
 

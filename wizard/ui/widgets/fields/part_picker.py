@@ -26,7 +26,8 @@ from wizard.ui.widgets.tables.table_view import ROW_HEIGHT, CellPainter, TableVi
 from wizard.ui.widgets.text_edits import LineEdit
 
 _SCREEN_MARGIN: Final = 8
-_MAX_NAME_WIDTH: Final = 370
+_NAME_SHARE: Final = 0.27
+"""The most of the screen's width that the names take."""
 _REMARK_WIDTH: Final = 480
 _MIN_REMARK_WIDTH: Final = 130
 _CHANGE_WIDTH: Final = 120
@@ -185,7 +186,7 @@ class PartPicker(QFrame):
         field_rect = QRect(field.mapToGlobal(QPoint(0, 0)), field.size())
         metrics = self.view.fontMetrics()
         longest = max((metrics.horizontalAdvance(_part_name(part)) for part in self._parts), default=0)
-        name_width = min(longest + 2 * _CELL_PADDING, _MAX_NAME_WIDTH)
+        name_width = min(longest + 2 * _CELL_PADDING, round(_NAME_SHARE * screen.width()))
         figure_widths = [
             max(column.width, metrics.horizontalAdvance(localise(column.title)) + 2 * _CELL_PADDING)
             for column in self.model.columns[1:-1]
@@ -291,6 +292,6 @@ _SPEC_COLUMNS: Final[dict[str, tuple[_SpecColumn, ...]]] = {
 """Specification columns per kind of part: title, width and formatting function."""
 _LOAD_COLUMNS: Final = {
     "cpu": (Text("Cores used"), 156),
-    "platform": (Text("Highest utilisation"), 215),
+    "platform": (Text("Highest utilisation"), 245),
     "drive": (Text("Storage used"), 150),
 }
