@@ -8,7 +8,8 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from fractions import Fraction
 
-from wizard.inventory.reading.cluster import SUBSCRIPTION_LEVELS, node_named_in
+from wizard.inventory.reading.cluster import node_named_in
+from wizard.inventory.reading.subscriptions import SUBSCRIPTION_LEVELS
 from wizard.model.delivery.as_built import (
     HEALTH_COMMAND,
     OSDS_COMMAND,

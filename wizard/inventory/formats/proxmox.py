@@ -26,6 +26,7 @@ from wizard.inventory.reading.merging import (
     InventoryPart,
     hashed_key,
 )
+from wizard.inventory.reading.subscriptions import read_subscription
 from wizard.inventory.reading.utilisation import SNAPSHOT
 from wizard.model.imported.cluster_report import Cluster, Node, Status, Store
 from wizard.model.imported.inventory import SourceFile
@@ -171,6 +172,8 @@ def _read_report(source: ImportSource) -> InventoryPart:
         raise FileFault(source.name, [Text("the report ends before its list of VMs: save all output of pvereport")])
     part = _read_tables(_CLI_LIST, replace(source, tables={source.name.casefold(): table}))
     cluster = replace(_parse_cluster([*report.nodes, _report_status(report)], report.node), reported=(report.node,))
+    if (subscription := read_subscription(report.node, report.subscription)) is not None:
+        cluster = replace(cluster, subscriptions=(subscription,))
     ceph, summaries = read_printed_tables(report.osd_tree, report.ceph_usage)
     notes = [AuditNote("info", text, source.name) for text in summaries]
     if not cluster.nodes:

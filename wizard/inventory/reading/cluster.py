@@ -12,6 +12,7 @@ from fractions import Fraction
 from typing import Any, NamedTuple
 
 from wizard.inventory.reading.equipment import group_drives, installed_memory, round_up_to_gib
+from wizard.inventory.reading.subscriptions import SUBSCRIPTION_LEVELS, merge_subscriptions, subscription_notes
 from wizard.model.imported.cluster_report import Cluster, Node, Status, Store
 from wizard.model.inputs.project import CephPool, Existing, ExternalStorage
 from wizard.model.parts.servers import Server, ServerDrives
@@ -21,7 +22,6 @@ from wizard.model.values.units import ceil_div
 
 NAME_SEPARATOR = ", "
 _MAX_NAME_LENGTH = 10_000
-SUBSCRIPTION_LEVELS = {"c": "community", "b": "basic", "s": "standard", "p": "premium"}
 _STORAGE_KINDS = {"nfs": "nfs", "cifs": "cifs", "iscsi": "iscsi", "iscsidirect": "iscsi", "zfs": "iscsi", "rbd": "ceph"}
 _TOPOLOGIES = {
     "ceph": (None, None, Topology.HCI_CEPH),
@@ -64,8 +64,10 @@ def merge_cluster(existing: Existing, cluster: Cluster, first_disks: int = 0) ->
     """
     if pools := _ceph_pools(cluster):
         existing = existing.model_copy(update={"ceph_pools": pools})
+    if cluster.subscriptions:
+        existing = existing.model_copy(update={"subscriptions": merge_subscriptions(existing.subscriptions, cluster)})
     if not (cluster.nodes or cluster.statuses or cluster.osds):
-        return MergedCluster(existing, [])
+        return MergedCluster(existing, list(subscription_notes(cluster)))
     servers = _merge_nodes(list(_ungroup_servers(existing.servers)), cluster.nodes) or [
         status.server for status in cluster.statuses
     ]
@@ -90,7 +92,11 @@ def merge_cluster(existing: Existing, cluster: Cluster, first_disks: int = 0) ->
         nodes = sum(server.count for server in servers)
         updates["topology"] = _TOPOLOGIES[storage_type][:nodes][-1]
         updates["replication"] = _REPLICATION.get(storage_type) if nodes > 1 else None
-    notes = [*_node_notes(servers, cluster), *_storage_notes(servers, cluster, storage_type)]
+    notes = [
+        *_node_notes(servers, cluster),
+        *_storage_notes(servers, cluster, storage_type),
+        *subscription_notes(cluster),
+    ]
     if storage_type != "ceph" and servers != without_drives:
         notes.append(
             Text("the drives behind local storage are not listed: a mirror of two drives of that size is assumed")

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass, fields
 
+from wizard.model.inputs.held_subscriptions import HeldSubscriptions
 from wizard.model.parts.servers import Server, ServerDrives
 
 
@@ -76,6 +77,14 @@ class Health:
 
 
 @dataclass(frozen=True, slots=True)
+class NodeSubscription:
+    """The subscription of one node, without its key."""
+
+    node: str
+    held: HeldSubscriptions
+
+
+@dataclass(frozen=True, slots=True)
 class Cluster:
     """The records of one file, or of several files combined."""
 
@@ -89,6 +98,7 @@ class Cluster:
     """Raw bytes of all OSDs; one value for each file that reports it."""
     pools: tuple[Pool, ...] = ()
     health: tuple[Health, ...] = ()
+    subscriptions: tuple[NodeSubscription, ...] = ()
     reported: tuple[str, ...] = ()
     """The nodes whose ``pvereport`` was read; a report lists the guests of no other node."""
 

@@ -18,6 +18,7 @@ from wizard.tables.files.html_text import is_html_table, parse_html_rows, parse_
 from wizard.tables.files.json_text import JSON_START
 from wizard.tables.files.proxmox_text import REPORT_MARKER, parse_guest_lists
 from wizard.tables.files.record_text import Row, parse_record_blocks
+from wizard.tables.files.subscription_secrets import without_secrets
 
 _DELIMITERS = ",;\t"
 _LINE_WITH_GAP = re.compile(r"^.*\S {2,}\S.*$", re.MULTILINE)
@@ -45,6 +46,7 @@ def decode_text(content: bytes, *, allows_json: bool = False) -> str:
     """Return the text of a list.
 
     The text is normalised to NFC: macOS stores accents as combining characters, which breaks word matching.
+    It has no subscription key of Proxmox.
     A web page may be one line of any length. With ``allows_json``, so may JSON.
 
     Raises
@@ -60,7 +62,7 @@ def decode_text(content: bytes, *, allows_json: bool = False) -> str:
     may_be_minified = is_html_table(head) or (allows_json and JSON_START.search(head) is not None)
     if not may_be_minified:
         _require_short_lines(text)
-    return _MARKUP.sub("", normalize("NFC", text))
+    return without_secrets(_MARKUP.sub("", normalize("NFC", text)))
 
 
 def _require_short_lines(text: str) -> None:

@@ -49,6 +49,8 @@ class NodeReport(NamedTuple):
     osd_tree: str
     ceph_usage: str
     """The output of ``ceph osd df tree`` and ``ceph df``; empty without Ceph."""
+    subscription: _Record
+    """The output of ``pvesubscription get``, whose secrets were taken out when the file was read."""
 
 
 def parse_report(text: str) -> NodeReport:
@@ -63,6 +65,7 @@ def parse_report(text: str) -> NodeReport:
         packages=_parse_properties(_command_output(text, "pveversion")),
         osd_tree=_command_output(text, "ceph osd df tree"),
         ceph_usage=_command_output(text, "ceph df"),
+        subscription=_parse_properties(_command_output(text, "pvesubscription get")),
     )
 
 

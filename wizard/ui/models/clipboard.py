@@ -7,6 +7,7 @@ from collections.abc import Iterable, Sequence
 from typing import Final
 
 from wizard.tables.files.csvtext import parse_aligned_table, quote_ditto_marks
+from wizard.tables.files.subscription_secrets import without_secrets
 
 _CELL_PATTERN: Final = re.compile(r'"((?:[^"]|"")*)"(?=[\t\n]|$)|([^\t\n]*)')
 """One tab-separated cell, quoted if it has a tab or line break. Unquoted cells may contain quotes."""
@@ -20,7 +21,7 @@ def parse_clipboard_table(text: str) -> list[tuple[str, ...]]:
     >>> parse_clipboard_table('19" rack\\t"two\\nlines"\\r\\n\\r\\nb\\t"a ""b"" c"')
     [('19" rack', 'two\\nlines'), ('b', 'a "b" c')]
     """
-    text = text.replace("\r\n", "\n").replace("\r", "\n")
+    text = without_secrets(text).replace("\r\n", "\n").replace("\r", "\n")
     semicolon_counts = {line.count(";") for line in text.strip().split("\n")}
     if "\t" not in text and len(semicolon_counts) == 1 < text.strip().count("\n") + 1 and semicolon_counts != {0}:
         # Semicolon-separated CSV, as written by German Excel.
@@ -40,7 +41,7 @@ def parse_clipboard_cells(text: str) -> list[list[str]]:
     >>> parse_clipboard_cells("1 200,50\\r\\n\\r\\n80\\r\\n")
     [['1 200,50'], [''], ['80']]
     """
-    return _split_cells(text.replace("\r\n", "\n").replace("\r", "\n").rstrip("\n"))
+    return _split_cells(without_secrets(text).replace("\r\n", "\n").replace("\r", "\n").rstrip("\n"))
 
 
 def _split_cells(text: str) -> list[list[str]]:
