@@ -24,6 +24,7 @@ PAGES = [
     "plain",
     "backup",
     "licences",
+    "renewal",
 ]
 _AMOUNT = r"\d{1,3}(?:,\d{3})+(?:\.\d\d)?"
 """An amount of at least a thousand: 279,181 or 313,505.70."""

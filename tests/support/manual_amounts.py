@@ -6,6 +6,7 @@ from functools import cache
 from tests.support import tutorial
 from tests.support.days import DAY
 from tests.support.deals import SIZER, Deal
+from tests.support.renewals import renewal_project
 from tests.support.requirement_lists import read_requirements
 from wizard.choices.alternatives.designs import find_alternatives
 from wizard.choices.availability.backup_choices import DISKS, NO_BACKUP, NO_OFFSITE, PROVIDER_COPY, TAPE, price_choice
@@ -207,3 +208,7 @@ def licences():
     methods = design.windows_licensing
     standard_per_host = 3600 * packs.net / packs.quantity
     return [*map(round, (methods.per_vm_net, methods.per_host_net, standard_per_host)), packs.net, assurance.net]
+
+
+def renewal():
+    return [Deal(renewal_project(renewal_only=True)).total]

@@ -40,6 +40,8 @@ class SoldOffer:
 
     def plan_handover(self, overrides: Mapping[str, str], sizer: Sizer) -> HandoverPlan:
         """Return the plan for the sold hardware and the current VMs; see :func:`build_handover_plan`."""
+        if self.offer.is_renewal_only:
+            raise InputFault(Text("A renewal installs nothing, and so has no handover."))
         return build_handover_plan(self.offer, overrides, sizer, self.project, self.current)
 
 

@@ -34,7 +34,7 @@ def project_to_embed(offer: Offer, *, is_report: bool, is_annex: bool) -> Projec
     if project.budget.net is not None and not (prints_budget or is_self_assessment):
         # An automatic number follows the project's content, which changes here.
         project = with_offer_number(project, offer.number)
-        project = _with_stated_trade_offs(project, _trade_offs_of(offer.sized))
+        project = with_stated_trade_offs(project, trade_offs_of(offer.sized))
         if not is_sent:  # Without its budget, a search might choose other hardware.
             project = with_kept_hardware(project, offered_hardware(offer.sized), NO_TRADE_OFFS)
     project = _without_tender_answers(project)
@@ -48,7 +48,7 @@ def _shareable_revision(revision: Revision, printed: Budget) -> Revision:
     """Return a revision without its answers to a tender, and without a budget that this file does not print."""
     asked = _without_tender_answers(revision.asked)
     if not asked.budget.has_amount_of(printed):
-        asked = _with_stated_trade_offs(asked, _stored_trade_offs(asked))
+        asked = with_stated_trade_offs(asked, _stored_trade_offs(asked))
     return revision.model_copy(update={"asked": asked})
 
 
@@ -57,7 +57,7 @@ def _without_tender_answers(project: Project) -> Project:
     return project.model_copy(update=cleared)
 
 
-def _trade_offs_of(design: Design) -> TradeOffs:
+def trade_offs_of(design: Design) -> TradeOffs:
     """Return all that is lowered in a design. The customer's view no longer says whether the budget did that."""
     deviations = design.deviations
     return TradeOffs(
@@ -75,7 +75,7 @@ def _stored_trade_offs(project: Project) -> TradeOffs:
     return stored.trade_offs
 
 
-def _with_stated_trade_offs(project: Project, trade_offs: TradeOffs) -> Project:
+def with_stated_trade_offs(project: Project, trade_offs: TradeOffs) -> Project:
     """Return the project without the budget's amount, and with its trade-offs as requirements that can be changed."""
     preferences = project.preferences
     answers: dict[str, object] = {"budget.net": None, "budget.concessions": None}

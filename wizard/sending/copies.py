@@ -17,7 +17,7 @@ from pydantic import BaseModel
 
 from wizard.choices.configurator.keeping import keeping_design
 from wizard.model.inputs.answers import validated_copy, with_answers
-from wizard.model.inputs.offer_terms import OfferTerms, OwnPosition, Particulars, Pricing, SizedEdit
+from wizard.model.inputs.offer_terms import GroupTerms, OfferTerms, OwnPosition, Particulars, Pricing, SizedEdit
 from wizard.model.inputs.project import Project
 from wizard.model.inputs.standard import TradeOffs
 from wizard.model.parts.configuration import Configuration, components_of, storage_family
@@ -117,6 +117,8 @@ class CopyChoice:
     """Entered prices, margins, custom items and terms."""
     same_customer: bool = False
     """Everything but the number and the revisions, whatever the other two say."""
+    after_sale: bool = False
+    """The follow-up for the same customer, whatever the others say; see ``follow_up.py``."""
 
 
 _EVERYTHING: Final = CopyChoice()
@@ -230,6 +232,16 @@ def _with_neutral_names(project: Project, language: Language) -> Project:
     return rename_all(project, rename)
 
 
+def terms_without_items(terms: OfferTerms) -> OfferTerms:
+    """Return the seller's details, terms and margins for the same customer, without any item or discount."""
+    fields = (*_VENDOR_FIELDS, *_TERMS_FIELDS, "reverse_charge")
+    return _copy_fields(terms, fields, groups=_groups_without_discounts(terms))
+
+
+def _groups_without_discounts(terms: OfferTerms) -> tuple[GroupTerms, ...]:
+    return tuple(_copy_fields(group, ("group", "title", *_SHARED_ITEM_FIELDS)) for group in terms.groups)
+
+
 def _prices_and_terms(terms: OfferTerms) -> OfferTerms:
     # A key with a location names one of the previous customer's sites. A price for all locations takes precedence.
     edits: dict[str, SizedEdit] = {}
@@ -239,7 +251,7 @@ def _prices_and_terms(terms: OfferTerms) -> OfferTerms:
     return _copy_fields(
         terms,
         (*_VENDOR_FIELDS, *_TERMS_FIELDS),
-        groups=tuple(_copy_fields(group, ("group", "title", *_SHARED_ITEM_FIELDS)) for group in terms.groups),
+        groups=_groups_without_discounts(terms),
         edits=tuple(edits.values()),
         # For another customer, the price of a server holds only for the same build.
         server_prices=tuple(price.model_copy(update={"rows": 0}) for price in terms.server_prices),

@@ -226,7 +226,7 @@ class Answers(Dialogs):
     listing: Path | None = None
     colouring: str | None = None
 
-    def ask_copy_choice(self, parent: Any) -> CopyChoice | None:
+    def ask_copy_choice(self, parent: Any, sold_label: str | None) -> CopyChoice | None:
         return CopyChoice()
 
     def ask_project_to_open(self, parent: Any) -> Path | None:

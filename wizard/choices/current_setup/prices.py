@@ -52,7 +52,7 @@ def today_prices(
     pricer = ChangePricer(project, size(project, on, depth="design"), size, on)
     # Kept servers take about a second for each price. Unless they are kept already, all other prices are quicker.
     last: tuple[Subject, ...] = () if project.existing.keep_nodes else ("nodes",)
-    first = [subject for subject in reversed(SUBJECT_LABELS) if subject not in last]
+    first = [subject for subject in reversed(list(SUBJECT_LABELS)) if subject not in last]
     for answer, answer_price in price_answers(pricer, clusters, first):
         yield (prices := replace(prices, answers={**prices.answers, answer.key: answer_price}))
     for option, change in price_bases(pricer, language):

@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
+from dataclasses import replace
 from datetime import date
 from typing import NamedTuple
 
@@ -54,13 +55,24 @@ def _renewal_item(renewal: Renewal, context: Context) -> BillItem:
     held = renewal.held
     part: Part | None = cheapest_covering_subscription(context.catalogue, held.product, held.level, held.sockets)
     if part is None:
-        part_id = f"{held.product}-{held.level}-{held.sockets}"
+        part_id = f"{held.product}-{held.level}"
+        if held.product == "pve":
+            part_id += f"-{held.sockets}"
         part = Part(id=part_id, vendor="Proxmox Server Solutions", name=part_id)
     # The date keeps the key apart from that of new keys, so that an edit never passes from one to the other.
     key = numbered_key(f"subscriptions/{part.id}", int(f"{renewal.due:%Y%m%d}"))
     return BillItem(
         "subscriptions", part, held.count, renewal.period, "year", text=renewal.title, renewal=renewal, key=key
     )
+
+
+def without_paid_items(items: Iterable[BillItem], context: Context) -> Iterator[BillItem]:
+    """Yield the items without the yearly quantities that an earlier sale still pays for."""
+    paid = Counter(dict(context.answers.paid_items))
+    for item in items:
+        covered = min(item.quantity, paid[item.part.id]) if item.per == "year" else 0
+        paid[item.part.id] -= covered
+        yield replace(item, quantity=int(item.quantity - covered)) if covered else item
 
 
 def check_renewals(configuration: Configuration, context: Context) -> Iterator[Finding]:

@@ -10,7 +10,7 @@ from typing import Annotated, Final, Literal
 from pydantic import Field
 
 from wizard.model.inputs.standard import SUBSCRIPTION_LEVELS, SubscriptionLevel
-from wizard.model.values.input_model import InputModel
+from wizard.model.values.input_model import InputModel, Name
 from wizard.model.values.rulebook import Rulebook
 from wizard.model.values.text import Text
 
@@ -55,6 +55,17 @@ class HeldSubscriptions(InputModel):
     def is_due(self, on: date, rules: Rulebook) -> bool:
         """Return whether they are overdue, or due soon enough to be renewed."""
         return self.due is not None and (self.due - on).days <= rules.whole(RENEWAL_RULE)
+
+
+class SoldWith(InputModel):
+    """The offer with which the current setup was sold."""
+
+    number: Name
+    """Its number."""
+    revision: Name
+    """The letter of its revision."""
+    paid: dict[Name, Annotated[int, Field(ge=0)]] = Field(default_factory=dict, max_length=1000, exclude_if=not_)
+    """Its yearly items that still run, other than Proxmox's subscriptions: the quantity by the part's ID."""
 
 
 def anniversary(day: date, years: int) -> date:

@@ -16,7 +16,8 @@ _INDENT = 31
 class CopyDialog(QDialog):
     """Asks who the copy is for, and for another customer whether to copy the design and the prices."""
 
-    def __init__(self, parent: QWidget | None) -> None:
+    def __init__(self, parent: QWidget | None, sold_label: str | None = None) -> None:
+        """``sold_label`` is the letter of the revision that a follow-up starts from, if there is one."""
         super().__init__(parent)
         apply_style_sheet(self)
         self.setWindowTitle(tr("Copy as new offer"))
@@ -27,6 +28,16 @@ class CopyDialog(QDialog):
         self.same_customer = QRadioButton(tr("The same customer"))
         hint = tr("A variant with its own number. Everything but the revisions stays, including the hardware.")
         _add_choice(column, self.same_customer, hint)
+        self.after_sale = QRadioButton(tr("The same customer, after the sale"))
+        self.after_sale.setEnabled(sold_label is not None)
+        hint = tr("A renewal or an extension. It needs an offer that was finalised and not declined.")
+        if sold_label is not None:
+            hint = tr(
+                "A renewal or an extension. What you sold in revision {label} becomes the current setup, with its due "
+                "dates.",
+                label=sold_label,
+            )
+        _add_choice(column, self.after_sale, hint)
         other_customer = QRadioButton(tr("Another customer"))
         other_customer.setChecked(True)
         hint = tr("Customer, title, goal, existing hardware, measured load, budget and discounts are never copied.")
@@ -41,7 +52,12 @@ class CopyDialog(QDialog):
     @property
     def choice(self) -> CopyChoice:
         """The customer and the ticked parts."""
-        return CopyChoice(self.design.isChecked(), self.prices.isChecked(), self.same_customer.isChecked())
+        return CopyChoice(
+            design=self.design.isChecked(),
+            prices=self.prices.isChecked(),
+            same_customer=self.same_customer.isChecked(),
+            after_sale=self.after_sale.isChecked(),
+        )
 
     def _build_parts(self) -> QWidget:
         box = QWidget()
