@@ -6,10 +6,14 @@ from datetime import date
 import pytest
 from PySide6.QtWidgets import QAbstractButton, QPushButton
 
-from tests.support.renewals import BACKUP_KEY, NODE_KEYS, RENEWAL_DAY, renewal_project
+from tests.support.renewals import BACKUP_KEY, NODE_KEYS, RENEWAL_DAY, renewal_project, write_report
+from tests.support.ui.at_offer import finalise
+from tests.support.ui.dropping import drop_files
+from wizard import api
 from wizard.app import build_services
 from wizard.flow.steps import StepId
 from wizard.model.inputs.answers import with_answer
+from wizard.model.values.text import Text
 from wizard.offer.checks.open_questions import describe_due_renewals
 
 pytestmark = pytest.mark.slow
@@ -92,6 +96,32 @@ def test_a_renewal_alone_keeps_one_tick_and_skips_the_design(seller):
     assert not seller.found(QPushButton, "document-slides").isEnabled()
     seller.session.undo()
     assert seller.step(StepId.DESIGN).isEnabled()
+
+
+def test_four_dropped_reports_become_a_finalised_renewal(seller, tmp_path):
+    terms = {"offer.vendor": "Example Systems", "customer.name": "Example Works"}
+    seller.window.show_start()
+    seller.click(seller.window.start_page.findChild(QAbstractButton, "start-renewal"))
+    drop_files(seller, *(write_report(tmp_path, number) for number in range(1, 5)))
+    seller.wait()
+    assert seller.window.view.step is StepId.EXISTING
+    seller.session.apply_change(api.change_project(seller.session.project, terms), Text.of("Names"))
+    seller.window.dialogs.directory = tmp_path
+    finalise(seller)
+    assert len(seller.session.project.revisions) == 1
+    assert seller.session.offer_total() == 4 * 1100
+
+
+def test_a_follow_up_names_the_sold_hardware_instead_of_an_empty_row(seller, tmp_path):
+    open_card(seller, renewal_project())
+    seller.window.dialogs.directory = tmp_path
+    finalise(seller)
+    card = open_card(seller, api.follow_up(seller.session.project, RENEWAL_DAY))
+    equipment = seller.window.view.pages[StepId.EXISTING].equipment
+    assert equipment.installed.text().startswith("Sold with AN-")
+    assert "revision A: 4 nodes, 32 cores and 384 GiB each" in equipment.installed.text()
+    assert not equipment.servers.rows
+    assert card.isVisible()
 
 
 def test_the_start_page_leads_to_the_first_row_of_a_renewal(seller):

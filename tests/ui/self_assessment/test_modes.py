@@ -342,7 +342,7 @@ def test_every_parameter_can_be_reached_in_expert_mode(open_window: OpenWindow) 
     missing = expected - written_by_the_program - reachable
     # The manufacturers and the subscription levels have priced lists, and the services a priced tick.
     priced = ("preferences.vendor", "preferences.backup_subscription", "budget.counts_services")
-    recorded = ("kept_for.", "hand_changes.", "budget.concessions.")
+    recorded = ("kept_for.", "hand_changes.", "budget.concessions.", "existing.sold_with.")
     assert sorted(path for path in missing if not path.startswith((*recorded, *priced))) == []
 
 

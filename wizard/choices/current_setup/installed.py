@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from collections import Counter
+
 from wizard.model.inputs.project import Project
 from wizard.model.labels.names import join_texts
 from wizard.model.values.text import Text
@@ -13,15 +15,20 @@ def describe_installed_hardware(project: Project) -> Text | None:
     if configuration is None or not configuration.clusters:
         return None
     branches = {site.name: site.count for site in project.sites}
-    machines = []
+    # Nodes that were bought at different times are separate groups, even if they have the same size.
+    counts = Counter[tuple[str | None, int, int]]()
     for cluster in configuration.clusters:
         for group in cluster.groups:
-            count = group.count * branches.get(cluster.site or "", 1)
-            text = Text("{n:node|nodes}, {cores:core|cores} and {memory:size} each")
-            nodes = text.filled(n=count, cores=group.cores, memory=group.memory_bytes)
-            site = group.site or cluster.site
-            machines.append(nodes if site is None else Text("{what} at {site}", what=nodes, site=site))
+            kind = group.site or cluster.site, group.cores, group.memory_bytes
+            counts[kind] += group.count * branches.get(cluster.site or "", 1)
+    machines = []
+    for (site, cores, memory), count in counts.items():
+        nodes = Text("{n:node|nodes}, {cores:core|cores} and {memory:size} each", n=count, cores=cores, memory=memory)
+        machines.append(nodes if site is None else Text("{what} at {site}", what=nodes, site=site))
     if configuration.backup is not None:
         machines.append(Text("{n:backup server|backup servers}", n=configuration.backup.server_count))
     hardware = join_texts(machines, "; ")
-    return Text("Already installed: {hardware}", hardware=hardware)
+    if (sale := project.existing.sold_with) is None:
+        return Text("Already installed: {hardware}", hardware=hardware)
+    text = Text("Sold with {number}, revision {revision}: {hardware}")
+    return text.filled(number=sale.number, revision=sale.revision, hardware=hardware)
