@@ -67,3 +67,10 @@ def test_no_secret_reaches_a_project_or_a_message_even_from_a_part_of_a_report(t
         assert None not in [row.renew for row in read_project(project).existing.subscriptions]
     assert SECRET_KEY not in written
     assert SECRET_ID not in written
+
+
+@pytest.mark.parametrize(("plain", "copied"), [("\n", "  \n"), ("\n", "\r"), (": ", ":\N{NO-BREAK SPACE}")])
+def test_a_report_that_was_copied_from_a_terminal_gives_the_same_keys(tmp_path, plain, copied):
+    path = write_report(tmp_path, 1)
+    path.write_text(path.read_text(encoding="utf-8").replace(plain, copied), encoding="utf-8", newline="")
+    assert rows(imported(Existing(), path)) == [(1, "2027-03-01", False), (3, "2027-03-01", True)]

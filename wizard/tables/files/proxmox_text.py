@@ -55,7 +55,7 @@ class NodeReport(NamedTuple):
 
 def parse_report(text: str) -> NodeReport:
     """Return the hardware sections of a ``pvereport``."""
-    text = text.replace("\r\n", "\n")
+    text = _plain_lines(text)
     host = _HOST_NAME.search(text)
     node_items = _YAML_ITEM.split(_command_output(text, _NODE_LIST))[1:]
     return NodeReport(
@@ -67,6 +67,11 @@ def parse_report(text: str) -> NodeReport:
         ceph_usage=_command_output(text, "ceph df"),
         subscription=_parse_properties(_command_output(text, "pvesubscription get")),
     )
+
+
+def _plain_lines(text: str) -> str:
+    """Return the text without the blanks that a copy from a terminal or a web page adds."""
+    return "".join(f"{line.rstrip()}\n" for line in text.replace("\N{NO-BREAK SPACE}", " ").splitlines())
 
 
 def _command_output(text: str, command: str) -> str:
@@ -83,7 +88,7 @@ def parse_guest_lists(text: str, parse_table: Callable[[str], list[Row]]) -> lis
     """Return one table of all guests, or an empty list if the text has no more than a single plain list."""
     if "VMID" not in text:
         return []
-    text = text.replace("\r\n", "\n")
+    text = _plain_lines(text)
     lists = _GUEST_LIST.findall(text)
     configs = _CONFIG.findall(text)
     if not lists or (len(lists) == 1 and not configs and REPORT_MARKER not in text):
