@@ -44,6 +44,15 @@ def test_an_extension_renews_the_kept_nodes_for_its_term():
     assert [row.product for row in offer.sized.not_renewed] == ["pbs"]
 
 
+def test_a_renewal_has_no_topology_and_as_a_bid_no_order_form():
+    with pytest.raises(InputFault, match="no topology"):
+        offer_of(alone(), topology="hci-ceph")
+    bid = offer_of(api.change_project(alone(), {"offer.mode": "tender"}))
+    (page,) = pdf_pages(file_content(bid, "pdf", ENGLISH))
+    assert "1,650.00" in page
+    assert "sign and return" not in words(page)
+
+
 def test_the_renewal_alone_runs_for_one_year_and_needs_no_vms():
     project = api.change_project(alone(), {"workload.groups": (), "existing.servers": ()})
     offer = offer_of(project)

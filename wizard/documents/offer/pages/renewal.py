@@ -25,7 +25,8 @@ def renewal_page(source: DocumentSource, title: str, *, has_terms: bool) -> Iter
     if (proposal := describe_renewal(source.offer)) is not None:
         yield Paragraph(source.formatter.render(proposal), "lead")
     yield from renewal_price_blocks(source)
-    yield from order_blocks(source, (), has_terms=has_terms)
+    if not source.is_bid:  # The buyer's own documents say how a bid is accepted.
+        yield from order_blocks(source, (), has_terms=has_terms)
 
 
 def renewal_price_blocks(source: DocumentSource) -> Iterator[Block]:
