@@ -50,10 +50,11 @@ INVALID_SIZE = 'is not a valid size: use a number and a unit, such as "16 GiB" o
         (
             project_data(existing={"xyz": 1}),
             [
-                'existing.xyz: unknown; expected one of "servers", "configuration", '
+                'existing.xyz: unknown; expected one of "servers", "configuration", "sold_with", '
                 '"storage", "datastores", "quorum_host", '
                 '"qdevice_on_storage", "ups", "switch_gbps", "switch_connector", '
-                '"keep_nodes", "way", "retire", "hypervisor", "topology", "version", "subscription", "replication", '
+                '"keep_nodes", "way", "retire", "spare_server", "spare_large_bays", "hypervisor", "topology", '
+                '"version", "subscription", "subscriptions", "renewal_only", "replication", '
                 '"ceph_pools", "storage_used", "storage_fill_percent"; a newer version may support it'
             ],
         ),

@@ -8,10 +8,12 @@ import pytest
 
 from tests.support.days import DAY
 from tests.support.deals import SIZER, Deal, deal_of
+from tests.support.documents.reading import pdf_pages
 from tests.support.features import expects_blocker, project_with, seeded_triples
 from tests.support.renewals import RENEWAL_DAY, renewal_project
 from wizard import api
 from wizard.cli import main
+from wizard.flow.quoting import file_content
 from wizard.model.inputs.held_subscriptions import anniversary
 from wizard.model.parts.topology import Topology
 from wizard.sending.revisions import freeze_revision
@@ -47,6 +49,7 @@ def check_nothing_is_sold_twice(deal):
     offer = offer_of(api.follow_up(project, soon), soon)
     assert [str(line.text) for line in offer.lines if line.priced and line.group != "kept"] == []
     assert (offer.sized.licences_to_buy, offer.sized.blockers) == ((), ())
+    assert not [ports for location in offer.sized.locations for ports in location.switch_ports]
     due = anniversary(DAY, project.revisions[0].years)
     drafts = [api.follow_up(project, due)]
     if sold:
@@ -130,6 +133,18 @@ def test_more_vms_extend_what_was_sold():
     offer = offer_of(api.change_project(project, {"workload.groups.0.count": 100}), DAY)
     assert offer.sized.retained_nodes == project.existing.configuration.clusters[0].nodes
     assert offer.once_net > 0
+
+
+@pytest.mark.slow
+def test_an_extension_describes_what_was_sold_and_asks_only_for_the_ports_of_new_cables():
+    project = api.follow_up(deal_of(60).send().project, DAY)
+    offer = offer_of(api.change_project(project, {"workload.groups.0.count": 200}), DAY)
+    design = offer.sized
+    added = design.node_count - design.retained_nodes
+    assert added > 0
+    assert [ports.count for ports in design.locations[0].switch_ports if ports.gbps > 1] == [2 * added]
+    assert "parts for the backup server" in str(offer.server_decision)
+    assert "Sold with" in " ".join(pdf_pages(file_content(offer, "pdf", ENGLISH)))
 
 
 def test_a_draft_or_a_declined_offer_has_no_follow_up():

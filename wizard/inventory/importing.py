@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Container, Iterator, Mapping, Sequence
 from itertools import islice
 from pathlib import Path
 from typing import Final
@@ -145,7 +145,10 @@ def add_import(project: Project, inventory: Inventory, stored: StoredInventory, 
     MissingFigureFault
         If no VM has a value for a figure and the choices supply none.
     """
-    existing = merge_existing_servers(project.existing, inventory, append=bool(project.workload.groups))
+    known_hosts = {vm.host for vm in (project.inventory or StoredInventory()).vms}
+    existing = merge_existing_servers(
+        project.existing, inventory, append=bool(project.workload.groups), known_hosts=known_hosts
+    )
     added = [hosts.server for hosts in _new_hosts(inventory, project.inventory or StoredInventory())]
     project = with_contract(_with_open_licence_questions(project), inventory)
     project = with_inventory(project.model_copy(update={"existing": existing}), stored, language, added)
@@ -199,10 +202,13 @@ def without_vms(project: Project, language: Language) -> Project:
     return project.model_copy(update={"workload": workload, "inventory": None, "unknown": unknown})
 
 
-def merge_existing_servers(existing: Existing, inventory: Inventory, *, append: bool = True) -> Existing:
+def merge_existing_servers(
+    existing: Existing, inventory: Inventory, *, append: bool = True, known_hosts: Container[str] = ()
+) -> Existing:
     """Add the inventory's servers to the existing ones, or replace those if ``append`` is false.
 
-    Nodes that the project already has by name keep the values entered for them.
+    Nodes that the project already has by name keep the values entered for them. ``known_hosts`` are those whose
+    VMs it has.
     """
     from wizard.inventory.cluster_guests import first_disk_bytes  # slow to import
     from wizard.inventory.reading.cluster import NAME_SEPARATOR, merge_cluster
@@ -230,4 +236,4 @@ def merge_existing_servers(existing: Existing, inventory: Inventory, *, append: 
     # A list of VMs from elsewhere says nothing about servers that the project already has.
     if (names or not kept) and inventory.hypervisor:
         existing = existing.model_copy(update={"hypervisor": inventory.hypervisor})
-    return merge_cluster(existing, inventory.cluster, first_disk_bytes(inventory)).existing
+    return merge_cluster(existing, inventory.cluster, first_disk_bytes(inventory), known_hosts).existing

@@ -74,3 +74,19 @@ def test_a_report_that_was_copied_from_a_terminal_gives_the_same_keys(tmp_path, 
     path = write_report(tmp_path, 1)
     path.write_text(path.read_text(encoding="utf-8").replace(plain, copied), encoding="utf-8", newline="")
     assert rows(imported(Existing(), path)) == [(1, "2027-03-01", False), (3, "2027-03-01", True)]
+
+
+def test_reports_with_one_date_settle_it_one_by_one_but_not_by_repeating(tmp_path):
+    existing = imported(Existing(), write_report(tmp_path, 1))
+    again = merge_existing_servers(existing, read_inventory([write_report(tmp_path, 1)]), known_hosts={"pve1"})
+    assert rows(again) == rows(existing)
+    for number in (2, 3, 4, 1):
+        existing = imported(existing, write_report(tmp_path, number))
+    assert rows(existing) == [(4, "2027-03-01", False)]
+
+
+def test_a_typed_row_that_no_node_has_stays_without_being_renewed(tmp_path):
+    typed = {"level": "standard", "count": 3, "due": "2026-12-15", "renew": True}
+    existing = imported(Existing(subscriptions=[typed]), *(write_report(tmp_path, number) for number in range(1, 5)))
+    assert rows(existing) == [(3, "2026-12-15", False), (4, "2027-03-01", False)]
+    assert existing.subscriptions[0].renew is False

@@ -86,7 +86,7 @@ def _check_assurance(required: RequiredCores, calculator: LicenceCalculator, con
     left = calculator.owned_cores(WINDOWS_STANDARD) - sum(required.get(WINDOWS_STANDARD, ()))
     if left > 0 and context.answers.licences.windows == "cheapest":
         text = Text(
-            "The owned licences of Windows Server Standard are counted per VM, which needs Software Assurance for "
-            "them. If they have none, license per host or do not count them."
+            "The existing Windows Server Standard licences are counted per VM, so their Software Assurance must be "
+            "current. Without it, more licences are needed."
         )
         yield context.finding(Level.WARNING, f"{WINDOWS_RULE}/assurance", text)

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import re
 from collections import Counter
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Container, Iterable, Iterator, Sequence
 from fractions import Fraction
 from typing import Any, NamedTuple
 
@@ -56,7 +56,9 @@ class MergedCluster(NamedTuple):
     notes: list[Text]
 
 
-def merge_cluster(existing: Existing, cluster: Cluster, first_disks: int = 0) -> MergedCluster:
+def merge_cluster(
+    existing: Existing, cluster: Cluster, first_disks: int = 0, reported_before: Container[str] = ()
+) -> MergedCluster:
     """Merge the cluster data into ``existing``; return it with notes on assumptions and unused data.
 
     Values absent from the files keep the user's input. ``first_disks`` is the total size of the disks listed for the
@@ -65,7 +67,8 @@ def merge_cluster(existing: Existing, cluster: Cluster, first_disks: int = 0) ->
     if pools := _ceph_pools(cluster):
         existing = existing.model_copy(update={"ceph_pools": pools})
     if cluster.subscriptions:
-        existing = existing.model_copy(update={"subscriptions": merge_subscriptions(existing.subscriptions, cluster)})
+        subscriptions = merge_subscriptions(existing.subscriptions, cluster, reported_before)
+        existing = existing.model_copy(update={"subscriptions": subscriptions})
     if not (cluster.nodes or cluster.statuses or cluster.osds):
         return MergedCluster(existing, list(subscription_notes(cluster)))
     servers = _merge_nodes(list(_ungroup_servers(existing.servers)), cluster.nodes) or [

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections import Counter
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Container, Iterator, Mapping, Sequence
 from datetime import date
 from typing import Final
 
@@ -39,22 +39,29 @@ def read_subscription(node: str, fields: Mapping[str, str]) -> NodeSubscription 
     return NodeSubscription(node, held)
 
 
-def merge_subscriptions(earlier: Sequence[HeldSubscriptions], cluster: Cluster) -> tuple[HeldSubscriptions, ...]:
-    """Return the rows with those of the reports. Earlier rows stay for the nodes that have no report now."""
-    reported = list(_reported_keys(cluster).values())
+def merge_subscriptions(
+    earlier: Sequence[HeldSubscriptions], cluster: Cluster, reported_before: Container[str] = ()
+) -> tuple[HeldSubscriptions, ...]:
+    """Return the rows with those of the reports; ``reported_before`` has the nodes of earlier imports.
+
+    Earlier keys stay for the nodes that have no report now. Further ones may be those of another cluster, or a
+    mistake, so they stay without being renewed.
+    """
+    reported = _reported_keys(cluster)
     if not reported:
         return tuple(earlier)
-    keys = list(reported)
     levels = _levels_without_report(cluster)
-    remaining = _without_superseded(earlier, reported)
-    # Without a list of the nodes, nothing says that the earlier keys are gone.
-    keys += remaining[: len(levels)] if cluster.nodes else remaining
+    remaining = _without_superseded(earlier, reported, reported_before, len(levels))
+    # Without a list of the nodes, nothing says that the earlier keys have no node.
+    places = len(levels) if cluster.nodes else len(remaining)
+    keys = [*reported.values(), *remaining[:places]]
     dated = [key for key in keys if key.due is not None]
     earliest = min(dated or keys, key=lambda key: key.due or date.max)
     for level in list(levels.values())[len(remaining) :]:
         keys.append(earliest.model_copy(update={"level": level, "assumed": earliest.due is not None, "renew": None}))
     decisions = {(row.level, row.due): row.renew for row in earlier if row.product == "pve"}
     counts = Counter(key.model_copy(update={"renew": decisions.get((key.level, key.due))}) for key in keys)
+    counts.update(key.model_copy(update={"renew": False}) for key in remaining[places:])
     rows = [key.model_copy(update={"count": count}) for key, count in counts.items()]
     rows.sort(key=lambda row: (row.due or date.max, row.assumed))
     return (*rows, *(row for row in earlier if row.product != "pve"))
@@ -72,19 +79,32 @@ def _levels_without_report(cluster: Cluster) -> dict[str, SubscriptionLevel]:
 
 
 def _without_superseded(
-    earlier: Sequence[HeldSubscriptions], reported: Sequence[HeldSubscriptions]
+    earlier: Sequence[HeldSubscriptions],
+    reported: Mapping[str, HeldSubscriptions],
+    reported_before: Container[str],
+    other_nodes: int,
 ) -> list[HeldSubscriptions]:
     """Return each earlier key with a known date, except those that are reported again, be it in a later year."""
-    anniversaries = Counter((key.due.month, key.due.day) for key in reported if key.due is not None)
     keys = []
     for row in earlier:
-        if row.product != "pve" or row.assumed or row.due is None:
+        if row.product == "pve" and not row.assumed and row.due is not None:
+            keys += [row.model_copy(update={"count": 1})] * row.count
+    for node, key in reported.items():
+        alike = [old for old in keys if _day_of_year(old) == _day_of_year(key)]
+        if not alike:
             continue
-        anniversary = row.due.month, row.due.day
-        again = min(row.count, anniversaries[anniversary])
-        anniversaries[anniversary] -= again
-        keys += [row.model_copy(update={"count": 1})] * (row.count - again)
-    return keys
+        oldest = min(alike, key=lambda old: old.due or date.max)
+        # The keys of a cluster often share their date, so an equal one may be that of another node.
+        is_of_other_node = oldest.due == key.due and node not in reported_before and len(keys) <= other_nodes
+        if not is_of_other_node:
+            keys.remove(oldest)
+    # Keys that differ from all reported ones are the least likely to belong to this cluster.
+    kinds = {(key.level, key.sockets) for key in reported.values()}
+    return sorted(keys, key=lambda old: ((old.level, old.sockets) not in kinds, old.renew is False))
+
+
+def _day_of_year(key: HeldSubscriptions) -> tuple[int, int] | None:
+    return None if key.due is None else (key.due.month, key.due.day)
 
 
 def subscription_notes(cluster: Cluster) -> Iterator[Text]:

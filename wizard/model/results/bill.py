@@ -176,6 +176,8 @@ class ServerType:
     @property
     def title(self) -> Text:
         """The number of the machines and what they are for."""
+        if self.is_existing and (self.role, self.count, self.name) == ("backup", 1, UNNAMED_SERVER):
+            return Text("For the existing backup server")
         if self.is_existing:
             return Text("For the existing {servers}", servers=self.label)
         text = SERVER_COUNTS[self.role].filled(n=self.count)

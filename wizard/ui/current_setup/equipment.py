@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Final
 
-from wizard.choices.current_setup.installed import describe_installed_hardware
+from wizard.model.results.installed import describe_installed_hardware
 from wizard.ui.current_setup.controls import GAP
 from wizard.ui.current_setup.equipment_kinds import STORAGE_KIND, server_kind
 from wizard.ui.current_setup.equipment_list import EquipmentList

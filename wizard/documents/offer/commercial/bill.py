@@ -149,7 +149,10 @@ def _section_rows(
         title = block_title(source, block)
         each = block.net_per_server
         if source.shows_amounts and each and block.server is not None and block.server.count > 1:
-            title = source.formatter.render(Text("{machines} at {price:money} each", machines=title, price=each))
+            text = Text("{machines} at {price:money} each")
+            if block.server.is_existing:  # The price is that of the added parts.
+                text = Text("{machines}: parts for {price:money} each")
+            title = source.formatter.render(text.filled(machines=title, price=each))
         once, yearly = amounts_of(block.lines)
         shared_terms = (source.bill_titles.shared_support.get(line.group, "") for line in block.lines)
         support = _join_with_dots(dict.fromkeys(shared_terms))

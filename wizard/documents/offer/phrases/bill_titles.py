@@ -109,7 +109,7 @@ class BillTitles:
 
     def machine(self, server: ServerType) -> str:
         """Return what some machines are for, without their number."""
-        text = Text("For the existing {servers}", servers=server.label) if server.is_existing else server.role_name
+        text = server.title if server.is_existing else server.role_name
         return truncate_line(self.formatter.render(Text("{name:title}", name=text)), MAX_SENTENCE_LENGTH)
 
     def contents(self, block: BillBlock) -> str:

@@ -15,6 +15,7 @@ from wizard.model.parts.servers import Server
 from wizard.model.parts.topology import Topology
 from wizard.model.results.design import Design
 from wizard.model.results.existing import has_ended
+from wizard.model.results.installed import describe_installed_hardware
 from wizard.model.results.licence_notes import separate_licence_note
 from wizard.model.results.loads import growth_parameters
 from wizard.model.results.runway import CAPACITY_LABELS, RESOURCE_LABELS, ResourceRunway, describe_end
@@ -130,6 +131,8 @@ def existing_servers_chapter(source: DocumentSource) -> Iterable[Block]:
     yield Paragraph(
         render(Text("The assessment is based on this description; the servers themselves were not inspected."))
     )
+    if (installed := describe_installed_hardware(source.offer.project)) is not None:
+        yield Paragraph(source.format_sentence(Text("{text}.", text=installed)))
     if existing.servers:
         yield _servers_table(existing.servers[:MAX_DESIGN_ROWS], source)
     if len(existing.servers) > MAX_DESIGN_ROWS:
