@@ -142,7 +142,9 @@ def _load_class(
         return rates
     used = vm.measured.memory
     memory = shrink(profile.memory, used) if shrink and used and not profile.keeps_memory else bool(used)
-    return rates, memory, vm.measured.cpu_percent is None, vm.measured.core_points is None
+    # Each kind of measurement gets its own reserve.
+    measurement = vm.measured.statistic, vm.measured.days
+    return rates, memory, vm.measured.cpu_percent is None, vm.measured.core_points is None, measurement
 
 
 def _magnitude(rate: int | Fraction | None) -> int | None:
@@ -201,6 +203,7 @@ def _average_usage(vms: Sequence[SourceVm]) -> Measured | None:
         days=min((sample.days for sample in samples if sample.days is not None), default=None),
         statistic=weakest_statistic(sample.statistic for sample in samples),
         core_points=_mean_core_points(samples),
+        from_hosts=all(sample.from_hosts for sample in samples),
     )
 
 

@@ -40,6 +40,12 @@ class Measured(InputModel):
     """What ``cpu_percent`` is. If unset, it counts as the load to plan for, and only with ``size_by: measured``."""
     core_points: Annotated[Exact, Field(gt=0, le=1000)] | None = None
     """Throughput of one core of the measured hosts; see rule ``measured.core_points``. Default: core for core."""
+    from_hosts: bool = Field(default=False, exclude_if=not_)
+    """Whether ``cpu_percent`` is a share of the hosts' load, and so follows it."""
+    own_percent: Annotated[Exact, Field(ge=0, le=100)] | None = Field(
+        default=None, exclude_if=lambda percent: percent is None
+    )
+    """The imported VM's own sample, in proportion to which it shares the hosts' load."""
 
 
 ObstacleKind = Literal[
