@@ -37,7 +37,8 @@ def tool_profiles() -> list[ToolProfile]:
     profiles = []
     for inventory_format in all_formats():
         closure_values = [cell.cell_contents for cell in getattr(inventory_format.match, "__closure__", None) or ()]
-        profiles += [value for value in closure_values if isinstance(value, ToolProfile)]
+        layouts = [value for values in closure_values if isinstance(values, tuple) for value in values]
+        profiles += [layout for layout in layouts if isinstance(layout, ToolProfile)]
     return profiles
 
 

@@ -130,12 +130,13 @@ def test_live_optics_disks_and_hosts_are_read_from_separate_sheets(tmp_path: Pat
     disks = [
         ["VM Name", "MOB ID", "Capacity (MiB)", "Used (MiB)"],
         ["a", "vm-1", 10240, 1024],
-        ["a", "vm-1", 20480, 1024],
+        ["a", "vm-1", 204800, 1024],
     ]
     hosts = [["Host Name", "CPU Sockets", "CPU Cores", "Memory (KiB)"], ["esx1", 2, 32, 256 * 1024 * 1024]]
     sheets: Any = {"Details": [["Project", "x"]], "ESX Hosts": hosts, "VMs": guests, "VM Disks": disks}
     inventory = import_files([books.write_workbook(tmp_path / "a.xlsx", sheets)])
-    assert summarise_inventory(inventory) == ("Live Optics", 1, 0, 2, 4, 30, 2)
+    assert summarise_inventory(inventory) == ("Live Optics", 1, 0, 2, 4, 10, None)
+    assert any("file systems exceed the virtual disks by 200 GiB" in entry.text for entry in inventory.audit)
     assert any("compare the totals with Live Optics" in entry.text for entry in inventory.audit)
     assert inventory.excluded.template == 1
     host_totals = inventory.hosts

@@ -18,13 +18,14 @@ from wizard.inventory.reading.guests import (
     sanitise_name,
 )
 from wizard.inventory.reading.hosts import ImportedHost
-from wizard.inventory.reading.known_exports import ToolProfile, has_headings, read_export
+from wizard.inventory.reading.known_exports import ToolProfile, find_layout, has_headings, read_export
 from wizard.inventory.reading.merging import (
     AuditNote,
     ExclusionReason,
     ImportAudit,
     InventoryPart,
     hashed_key,
+    join_first,
 )
 from wizard.inventory.reading.subscriptions import read_subscription
 from wizard.inventory.reading.utilisation import SNAPSHOT
@@ -48,6 +49,13 @@ _GUEST_KINDS = {"qemu": "vm", "lxc": "container"}
 _RESOURCE_TYPES = {*_GUEST_KINDS, "", "node", "storage", "pool", "sdn", "network"}
 _SIGNATURES = (("vmid", "maxmem"), ("node", "maxcpu"), ("node", "plugintype"), ("cpuinfo", "sockets"))
 _GUEST_CONTENT_TYPES = {"images", "rootdir"}
+_WINDOWS_TYPES = {
+    "win7": "Windows 7 / Server 2008 R2",
+    "win8": "Windows 8 / Server 2012",
+    "win10": "Windows 10 / Server 2016 / 2019",
+    "win11": "Windows 11 / Server 2022 / 2025",
+}
+"""The values of ``ostype`` that stand for both a desktop and a server edition."""
 
 
 def _read_cpu_load(sheet: MachineTable, audit: ImportAudit) -> None:
@@ -64,6 +72,20 @@ def _cpu_percent(share: object) -> Fraction | None:
     return Fraction(round(10_000 * share), 100) if isinstance(share, float | Fraction) and 0 <= share <= 1 else None
 
 
+def _name_windows_types(sheet: MachineTable, audit: ImportAudit) -> None:
+    """Spell out the Windows types that may be servers, so that the import asks about their licences."""
+    machines = [machine for machine in sheet.machines if machine.texts.get("os") in _WINDOWS_TYPES]
+    for machine in machines:
+        machine.texts["os"] = _WINDOWS_TYPES[machine.texts["os"]]
+    if names := [machine.name for machine in machines if machine.excluded is None]:
+        text = Text(
+            "Proxmox VE does not tell Windows desktops from servers, so these VMs count as Windows Server ({names}): "
+            "remove that software from any desktops",
+            names=join_first(names),
+        )
+        audit.add("warning", "", text)
+
+
 _CLI_LIST = ToolProfile(
     name=_NAME,
     signature=("VMID", "Name", "Status"),
@@ -77,6 +99,7 @@ _CLI_LIST = ToolProfile(
     },
     units={"memory": "MB", "disk": "GB"},
     is_scripted=True,
+    postprocess=_name_windows_types,
 )
 _RESOURCE_TABLE = ToolProfile(
     name=_NAME,
@@ -111,7 +134,7 @@ def match_source(source: ImportSource) -> FormatMatch:
 
 
 def _find_profile(source: ImportSource) -> ToolProfile | None:
-    return next((profile for profile in (_RESOURCE_TABLE, _CLI_LIST) if profile.find_guest_tables(source)), None)
+    return find_layout((_RESOURCE_TABLE, _CLI_LIST), source)
 
 
 def read_source(source: ImportSource) -> InventoryPart:

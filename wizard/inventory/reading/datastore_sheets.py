@@ -33,7 +33,7 @@ DATASTORE_COLUMNS: Final = {
     "vms": ("#vmstotal", "vmstotal", "#vms", "vms", "vmcount"),
     "host_count": ("#hosts", "numberofhosts", "hostcount"),
     "hosts": ("hosts", "hostnames"),
-    "host": ("host",),
+    "host": ("host", "servername", "hostname"),
     "accessible": ("accessible",),
     "url": ("url",),
     "vcenter": ("visdkuuid", "vcenteruuid", "visdkserver"),
@@ -64,7 +64,36 @@ def read_datastores(sheet: FieldSheet, audit: ImportAudit) -> tuple[ImportedData
     for (level, text), rows in left_out.items():
         audit.add(level, sheet.table.name, text.filled(count=len(rows)), rows)
     datastores = _join_mounts(found) if sheet.has_field("host") else tuple(found)
+    _note_unmatched_volumes(datastores, sheet, audit)
     return _without_unused_arrays(datastores, sheet, audit)
+
+
+def _note_unmatched_volumes(datastores: tuple[ImportedDatastore, ...], sheet: FieldSheet, audit: ImportAudit) -> None:
+    """Warn if shared volumes that only have a number may be counted once for each host."""
+    numbered = [
+        datastore
+        for datastore in datastores
+        if datastore.kind == "shared"
+        and not datastore.is_key_global
+        and _NUMBERED_DEVICE.fullmatch(datastore.name.casefold())
+    ]
+    if len(numbered) < 2:
+        return
+    if not (sheet.has_field("host") or sheet.has_field("hosts")):
+        text = Text(
+            "no column names the host, so shared volumes may be counted once for each host: check the capacity "
+            "under Current setup"
+        )
+        audit.add("warning", sheet.table.name, text)
+        return
+    # Hosts that were sampled at different times report different used space for one volume.
+    unmatched = {(datastore.capacity, datastore.hosts) for datastore in numbered if len(datastore.hosts) == 1}
+    if len({capacity for capacity, _ in unmatched}) < len(unmatched):
+        text = Text(
+            "several hosts list shared volumes of the same size but with different used space, and all are counted: "
+            "check the capacity under Current setup"
+        )
+        audit.add("warning", sheet.table.name, text)
 
 
 def _without_unused_arrays(

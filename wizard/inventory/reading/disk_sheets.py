@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from dataclasses import replace
 from typing import Final
 
-from wizard.inventory.reading.columns.detected_columns import IOPS_FIELDS, ColumnDetection
+from wizard.inventory.reading.columns.detected_columns import DISK_FIELDS, IOPS_FIELDS, ColumnDetection
 from wizard.inventory.reading.columns.overrides import sheet_answer
 from wizard.inventory.reading.doubts.unread_columns import (
     ask_about_unread_columns,
@@ -32,20 +32,24 @@ from wizard.tables.columns.numbers import Number
 
 _SumsByVm = dict[str, dict[str, Number]]
 _SIZE_FIELDS: Final = ("disk", "provisioned")
+PER_DISK_FIELDS: Final = frozenset({*DISK_FIELDS, *IOPS_FIELDS, "file_systems", "file_systems_used"})
+"""The figures that belong to one disk. Each row repeats the others, such as the vCPUs or the traffic of its VM."""
 
 
-def sum_rows_by_vm(rows: Iterable[MachineRow], key: Callable[[MachineRow], str]) -> _SumsByVm:
-    """Sum the figures of a sheet with several rows per VM, by ``key`` and field."""
+def sum_rows_by_vm(
+    rows: Iterable[MachineRow], key: Callable[[MachineRow], str], added: Collection[str] = PER_DISK_FIELDS
+) -> _SumsByVm:
+    """Return the figures of each VM, by ``key``: the sum of its rows for the fields ``added``, else the largest."""
     sums: _SumsByVm = {}
     for row in rows:
         vm_sums = sums.setdefault(key(row), {})
         for name, amount in row.amounts.items():
             if amount is None:
                 continue
-            if name == "network_mbps":  # each row of a disk repeats the traffic of its VM
-                vm_sums[name] = max(vm_sums.get(name, 0), amount)
-            else:
+            if name in added:
                 vm_sums[name] = vm_sums.get(name, 0) + amount
+            else:
+                vm_sums[name] = max(vm_sums.get(name, 0), amount)
     return sums
 
 
@@ -77,8 +81,10 @@ def add_disk_sheet(
         audit.add("info", sheet, Text("read as the disks of the VMs; it completes {n:VM|VMs}", n=changed))
     if answer and not changed:
         audit.add("warning", sheet, Text("the sheet has no disk sizes for any of the VMs"))
-    if unknown := len(sums.keys() - {machine.name.casefold() for machine in machines}):
-        audit.add("warning", sheet, Text("names that match no VM, not counted: {count}", count=unknown))
+    if unknown := sums.keys() - {machine.name.casefold() for machine in machines}:
+        size = round(sum(_disk_size(sums[name]) for name in unknown))
+        text = Text("names that match no VM, not counted: {count} ({size:size})", count=len(unknown), size=size)
+        audit.add("warning", sheet, text)
     note_unread_columns(
         columns, audit, candidates if "disk" in known else ask_about_unread_columns(columns, known, audit)
     )

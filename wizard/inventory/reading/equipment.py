@@ -14,13 +14,13 @@ from wizard.tables.columns.byte_sizes import MAX_BYTES
 from wizard.tables.columns.cells import FieldSheet, parse_bool
 
 PORT_COLUMNS = {
-    "host": ("host", "hostname"),
+    "host": ("host", "hostname", "servername"),
     "vcenter": ("visdkuuid", "vcenteruuid", "visdkserver"),
     "device": ("networkdevice", "pnicname"),
     "speed": ("speed", "pnicspeedmbsec", "pnicspeed"),
 }
 DRIVE_COLUMNS = {
-    "host": ("host",),
+    "host": ("host", "hostname", "servername"),
     "name": ("diskname",),
     "model": ("diskmodel",),
     "size": ("diskcapacitymib",),

@@ -16,8 +16,9 @@ from wizard.inventory.reading.format_declaration import FormatMatch, InventoryFo
 from wizard.inventory.reading.guests import MachineTable
 from wizard.inventory.reading.list_reading import ListOrigin, find_lists, note_further_vms, read_lists
 from wizard.inventory.reading.merging import ImportAudit, InventoryPart
-from wizard.inventory.reading.tool_sheets import ToolSheets, add_vm_details, read_vm_details
+from wizard.inventory.reading.tool_sheets import ToolSheets
 from wizard.inventory.reading.utilisation import SNAPSHOT, find_measurement
+from wizard.inventory.reading.vm_details import VmDetails, fall_back_on_file_systems, lists_disks
 from wizard.model.imported.column_meanings import IGNORED_COLUMN, IGNORED_SHEET, ColumnCertainty
 from wizard.model.imported.inventory import SourceFile
 from wizard.model.inputs.project import Hypervisor
@@ -29,9 +30,9 @@ from wizard.tables.columns.cells import normalise_heading
 from wizard.tables.columns.headings import heading_variants, match_headings, normalise_all, split_unit
 from wizard.tables.files.tables import ANY_SHEET, ImportSource, RawTable
 
-_PORT_SIGNATURE = ("Host", "PNIC Name")
-_DRIVE_SIGNATURE = ("Host", "Disk Name", "SSD")
-_HOST_LOAD_KEY = {"name": ("Host", "Host Name")}
+_PORT_SIGNATURE = ("PNIC Name",)
+_DRIVE_SIGNATURE = ("Disk Name", "SSD")
+_HOST_LOAD_KEY = {"name": ("Host", "Host Name", "Server Name")}
 _MIN_LARGEST_SIZE = 128 * MIB
 _MAX_SMALLEST_MEMORY = TIB // 2
 """If a whole column is outside these limits in the tool's unit, a script has converted it."""
@@ -65,6 +66,10 @@ class ToolProfile:
     """Like ``units``, for that sheet."""
     datastore_signature: tuple[str, ...] = ()
     """The signature of the sheet that lists the datastores."""
+    datastore_sheet: str = ""
+    """The name of such a sheet whose headings do not tell it from a list of local drives."""
+    host_heading: str = ""
+    """A heading that marks a table with the signature as a list of hosts."""
     numbered_disk_heading: str = ""
     """The heading, without its number, of numbered columns that are summed to give the disk size."""
     heading_separator: str = ""
@@ -91,7 +96,14 @@ class ToolProfile:
             for table in source.tables.values()
             if sum(self.heading_separator in heading for heading in table.header) > 1
         )
-        return [table for table in map(self.with_clean_headings, candidates) if has_headings(table, self.signature)]
+        tables = [table for table in map(self.with_clean_headings, candidates) if has_headings(table, self.signature)]
+        return [table for table in tables if not has_headings(table, (self.host_heading,))]
+
+    def lists_datastores(self, table: RawTable) -> bool:
+        """Whether a table is the tool's sheet of datastores."""
+        if self.datastore_sheet and table.name.casefold() == self.datastore_sheet.casefold():
+            return True
+        return bool(self.datastore_signature) and has_headings(table, self.datastore_signature)
 
 
 def has_headings(table: RawTable, headings: Iterable[str]) -> bool:
@@ -148,10 +160,16 @@ def _assign_tool_headings(columns: ColumnDetection, tool: ToolProfile, headings:
     vocabulary = {name: normalise_all(spellings) for name, spellings in headings.items()}
     open_fields = {name: spellings for name, spellings in vocabulary.items() if not columns.columns_for(name)}
     header = ["" if column in columns.assignments else text for column, text in enumerate(columns.table.header)]
-    matches = match_headings(
-        header, open_fields, lambda name, column: name not in LOAD_FIELDS or holds_load(columns, name, column)
-    )
-    for column, match in enumerate(matches):
+
+    def accepts(name: str, column: int) -> bool:
+        if name in LOAD_FIELDS:
+            return holds_load(columns, name, column)
+        # An empty column must not displace a filled one, as “Power State” would displace “IsRunning”.
+        return bool(columns.sample_cells(column)) or name not in filled_fields
+
+    filled = match_headings(header, open_fields, lambda _, column: bool(columns.sample_cells(column)))
+    filled_fields = {match.field for match in filled if match}
+    for column, match in enumerate(match_headings(header, open_fields, accepts)):
         if match is not None:
             columns.assign(column, match.field, reason, ColumnCertainty.CERTAIN, match.unit)
     for column, heading in enumerate(header if tool.numbered_disk_heading and not columns.columns_for("disk") else ()):
@@ -171,19 +189,26 @@ def _fits_unit(columns: ColumnDetection, column: int, unit: str) -> bool:
     return not sizes or (max(sizes) >= _MIN_LARGEST_SIZE and not (is_memory and min(sizes) > _MAX_SMALLEST_MEMORY))
 
 
+def find_layout(layouts: Iterable[ToolProfile], source: ImportSource) -> ToolProfile | None:
+    """Return the first layout whose signature one of the source's tables has."""
+    return next((layout for layout in layouts if layout.find_guest_tables(source)), None)
+
+
 def build_tool_format(
     tool: ToolProfile,
     missing_data: Text | None = None,
     extensions: tuple[str, ...] = ("csv", "xlsx"),
     sheets: frozenset[str] = ANY_SHEET,
+    other_layouts: Sequence[ToolProfile] = (),
 ) -> InventoryFormat:
-    """Build the inventory format for a tool profile."""
+    """Build the inventory format for a tool profile; a file is read by the first layout that it matches."""
+    layouts = (tool, *other_layouts)
 
     def match(source: ImportSource) -> FormatMatch:
-        return FormatMatch.YES if tool.find_guest_tables(source) else FormatMatch.NO
+        return FormatMatch.YES if find_layout(layouts, source) else FormatMatch.NO
 
     def read(source: ImportSource) -> InventoryPart:
-        return read_export(tool, source)
+        return read_export(find_layout(layouts, source) or tool, source)
 
     return InventoryFormat(Text("{tool}", tool=tool.name), extensions, match, read, missing_data, sheets)
 
@@ -203,7 +228,7 @@ def read_export(tool: ToolProfile, source: ImportSource) -> InventoryPart:
         if sheet_answer(overrides, table.name) != IGNORED_SHEET
     ]
     matching = {columns.table.name for columns in lists}
-    lists = lists if tool.is_scripted else _distinct_lists(lists)
+    lists = lists if tool.is_scripted else _distinct_lists(tool, lists)
     sheets = _find_other_sheets(tool, source, lists)
     own = sheets.names()
     others = [table for table in source.tables.values() if table.name not in own | matching]
@@ -214,9 +239,11 @@ def read_export(tool: ToolProfile, source: ImportSource) -> InventoryPart:
     if tool.is_reconstructed:
         text = Text("this format has not been checked against a real export, so compare the totals with {tool}")
         audit.add("info", "", text.filled(tool=tool.name))
-    details = [read_vm_details(columns, measurement, audit) for columns in sheets.vm_details]
+    details = [VmDetails(columns, measurement, audit) for columns in sheets.vm_details]
     origin = ListOrigin(file, measurement, partial(_adjust_rows, tool, details), own)
     part = read_lists(source, [*lists, *find_lists(added, source)], origin)
+    for other in details:
+        other.note_unowned_storage(audit)
     names = {imported.guest.name.casefold() for imported in part.guests}
     note_further_vms([table for table in others if table not in added], source, names, audit)
     hosts = sheets.read_hosts(measurement, audit)
@@ -226,11 +253,14 @@ def read_export(tool: ToolProfile, source: ImportSource) -> InventoryPart:
     return replace(part, hosts=all_hosts, datastores=datastores, tables=tables, notes=(*part.notes, *audit.notes))
 
 
-def _distinct_lists(lists: Sequence[ColumnDetection]) -> list[ColumnDetection]:
+def _distinct_lists(tool: ToolProfile, lists: Sequence[ColumnDetection]) -> list[ColumnDetection]:
     """Return the most complete list and those of the same layout with other VMs; the rest describe the same again."""
-    ranked = sorted(
-        lists, key=lambda columns: (_count_inventory_fields(columns), len(columns.table.rows)), reverse=True
-    )
+
+    def rank(columns: ColumnDetection) -> tuple[bool, int, int]:
+        has_row_per_vm = not lists_disks(_extra_headings(tool, columns.table) or ())
+        return has_row_per_vm, _count_inventory_fields(columns), len(columns.table.rows)
+
+    ranked = sorted(lists, key=rank, reverse=True)
     kept: list[ColumnDetection] = []
     seen: set[str] = set()
     for columns in ranked:
@@ -255,16 +285,16 @@ def _find_other_sheets(tool: ToolProfile, source: ImportSource, lists: Sequence[
             continue
         if headings := _extra_headings(tool, table):
             sheets.vm_details.append(_detect_other_sheet(table, tool, headings, overrides, ("iops", "network_mbps")))
-        elif tool.datastore_signature and has_headings(table, tool.datastore_signature):
+        elif tool.lists_datastores(table):
             sheets.datastores.append(table)
         elif tool.host_sheet is None:
             continue
         elif has_headings(table, tool.host_sheet[0]):
             host_tool = replace(tool, units=tool.host_units)
             sheets.hosts.append(_detect_other_sheet(table, host_tool, tool.host_sheet[1], overrides, PERCENT_FIELDS))
-        elif has_headings(table, _PORT_SIGNATURE):
+        elif _lists_host_parts(table, _PORT_SIGNATURE):
             sheets.ports.append(table)
-        elif has_headings(table, _DRIVE_SIGNATURE):
+        elif _lists_host_parts(table, _DRIVE_SIGNATURE):
             sheets.drives.append(table)
         elif not has_headings(table, tool.columns["name"][:1]):
             columns = _detect_other_sheet(table, tool, _HOST_LOAD_KEY, overrides, PERCENT_FIELDS)
@@ -273,9 +303,14 @@ def _find_other_sheets(tool: ToolProfile, source: ImportSource, lists: Sequence[
     return sheets if sheets.hosts else replace(sheets, host_loads=[], ports=[], drives=[])
 
 
-def _adjust_rows(tool: ToolProfile, details: Sequence[MachineTable], sheet: MachineTable, audit: ImportAudit) -> None:
+def _lists_host_parts(table: RawTable, signature: Sequence[str]) -> bool:
+    return any(has_headings(table, (host, *signature)) for host in _HOST_LOAD_KEY["name"])
+
+
+def _adjust_rows(tool: ToolProfile, details: Sequence[VmDetails], sheet: MachineTable, audit: ImportAudit) -> None:
     if not sheet.columns.tool_headings:  # a plain list beside the tool's
         return
     for other in details:
-        add_vm_details(sheet, other, audit)
+        other.complete_vms(sheet, audit)
+    fall_back_on_file_systems(sheet, audit)
     tool.postprocess(sheet, audit)

@@ -26,6 +26,7 @@ from wizard.inventory.reading.doubts.retired import (
 )
 from wizard.inventory.reading.doubts.unread_columns import (
     ask_about_unread_columns,
+    ask_about_unread_systems,
     note_unread_columns,
     note_unread_text_columns,
     unread_size_columns,
@@ -263,6 +264,7 @@ def _review_sheet(sheet: MachineTable, audit: ImportAudit) -> None:
         audit.add("info", sheet.name, Text("the CPUs are multiplied by “{heading}”", heading=columns.heading(column)))
     known = [name for name in (*_FIGURE_FIELDS, "provisioned") if any(row.amounts.get(name) for row in sheet.machines)]
     note_unread_columns(columns, audit, ask_about_unread_columns(columns, known, audit, sheet.machines))
+    ask_about_unread_systems(columns, sheet.machines, audit)
     note_unread_text_columns(columns, audit)
     if rows := [machine.row for machine in sheet.machines if machine.declines_ha]:
         audit.add("warning", sheet.name, Text("VMs that the list marks as not needing HA are planned without it"), rows)

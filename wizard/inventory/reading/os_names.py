@@ -45,6 +45,19 @@ def is_legacy_os(system: str) -> bool:
 
 
 @lru_cache(maxsize=1024)
+def names_os(text: str) -> bool:
+    """Whether a text starts with the name of an operating system, or is a short form of Windows Server.
+
+    Examples
+    --------
+    >>> [names_os(text) for text in ("Ubuntu 24.04", "W2K19", "ERP, to be moved to Windows Server 2025")]
+    [True, True, False]
+    """
+    first_words = " ".join(text.split()[:2])
+    return _GUEST_PATTERNS["systems"].match(text) is not None or is_windows_server(first_words)
+
+
+@lru_cache(maxsize=1024)
 def is_bare_windows(system: str) -> bool:
     """Whether an operating system is Windows, without a sign of a server or desktop edition."""
     return system.casefold().removeprefix("microsoft ").removeprefix("ms ") in ("windows", "win")

@@ -30,6 +30,7 @@ from wizard.inventory.reading.columns.disk_columns import (
     states_sizes,
 )
 from wizard.inventory.reading.columns.load_columns import assign_load_columns
+from wizard.inventory.reading.columns.os_columns import assign_os_by_content
 from wizard.inventory.reading.columns.overrides import apply_overrides
 from wizard.inventory.reading.columns.traffic_columns import assign_traffic_columns, assign_traffic_units
 from wizard.model.imported.column_meanings import (
@@ -129,6 +130,7 @@ def complete_tool_columns(columns: ColumnDetection, overrides: Mapping[str, str]
 def _interpret_values(columns: ColumnDetection, overrides: Mapping[str, str]) -> None:
     interpret_cpu_columns(columns)
     _assign_os_version(columns)
+    assign_os_by_content(columns)
     detect_disk_lists(columns, overrides.get("commas"))
     assign_units(columns)
 

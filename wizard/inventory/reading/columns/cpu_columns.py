@@ -207,6 +207,9 @@ def _apply_reading(columns: ColumnDetection, cpus: int, cores: int, reading: _Re
             reason = REASON_HEADING if _is_per_cpu(columns, column) else REASON_CELLS
             columns.assign(column, name, reason, ColumnCertainty.CERTAIN)
         columns.assignments[column] = replace(columns.assignments[column], field=name)
+    if reading == "cores":  # the total already includes the cores of each CPU
+        for column in columns.columns_for("cores_per_vcpu"):
+            columns.assignments[column] = replace(columns.assignments[column], field="cores_per_socket")
     deciding = next(iter(fields))
     if not is_certain and not (fields[deciding] == "vcpus" and columns.is_mapped_by_user("vcpus")):
         columns.assign(deciding, fields[deciding], _DOUBT, ColumnCertainty.LIKELY)

@@ -9,9 +9,11 @@ from typing import Final, Literal
 from wizard.inventory.reading.columns.cpu_columns import possible_cpu_fields
 from wizard.inventory.reading.columns.detected_columns import MARKED_FIELDS, SIZING_FIELDS, ColumnDetection, parse_count
 from wizard.inventory.reading.columns.disk_columns import is_system_disk, sample_sizes
+from wizard.inventory.reading.columns.os_columns import unread_windows_columns
 from wizard.inventory.reading.guests import MachineRow, describe_totals
 from wizard.inventory.reading.merging import ImportAudit, join_first
 from wizard.model.imported.column_meanings import HEADING_SEPARATOR, IGNORED_COLUMN, Choice, Question
+from wizard.model.imported.guest_software import is_windows_server
 from wizard.model.values.text import Text
 from wizard.tables.columns.byte_sizes import SizeParser, infer_unit, unitless_numbers
 from wizard.tables.columns.cells import normalise_heading
@@ -130,6 +132,22 @@ def _unmappable_addition(columns: ColumnDetection, column: int) -> str | None:
     if not words & HEADING_KEYWORDS["additional"] or _is_unrelated(columns, column):
         return None
     return next((name for name in ("vcpus", "memory") if words & HEADING_KEYWORDS[name]), None)
+
+
+def ask_about_unread_systems(columns: ColumnDetection, machines: Sequence[MachineRow], audit: ImportAudit) -> None:
+    """Ask about each unread column that names Windows Server for a VM that is not counted as one."""
+    others = {machine.row for machine in machines if not is_windows_server(machine.texts.get("os", ""))}
+    for column in unread_windows_columns(columns, others):
+        heading = columns.heading(column)
+        choices = (
+            Choice(heading, Text("Operating system"), "os"),
+            Choice(heading, Text("Leave it out"), IGNORED_COLUMN),
+        )
+        text = Text("does “{heading}” contain the operating system of the VMs?", heading=heading)
+        question = Question("os", text, choices, is_blocking=False)
+        columns.questions.append(question)
+        warning = Text("“{heading}” names Windows Server but is not read, so licences may be missing", heading=heading)
+        audit.add("warning", columns.table.name, warning, question=question)
 
 
 def note_unread_text_columns(columns: ColumnDetection, audit: ImportAudit) -> None:
