@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 import os
 import time
+import tracemalloc
 from collections.abc import Callable
 from pathlib import Path
 from statistics import median
@@ -16,7 +17,7 @@ from python_calamine import CalamineWorkbook
 from tests.benchmarks.runs import RUNS, print_runs
 from tests.benchmarks.scale import scaled
 from tests.benchmarks.vm_lists import HEADINGS, guest_row
-from tests.support.inventory import books
+from tests.support.inventory import books, estate_formats
 from wizard.assets import AssetKind, asset_folder
 from wizard.inventory import read_inventory as read
 from wizard.persistence.catalogues import BUNDLED_CATALOGUE_FILE, read_catalogue
@@ -110,6 +111,32 @@ def test_guests_of_a_plain_list(benchmark: Any, tmp_path: Path, width: int) -> N
         CalamineWorkbook.from_path(str(path)).get_sheet_by_name("VMs", load_merged_cells=False).to_python()
 
     _compare_with_baseline(benchmark, lambda: read.import_files([path]), baseline)
+
+
+def _measure_import(path: Path) -> tuple[float, int]:
+    """Return the CPU seconds of an import, and the peak of the bytes that it allocates in this process."""
+    _, seconds = _measure_seconds(lambda: read.import_files([path]))
+    tracemalloc.start()
+    read.import_files([path])
+    _, peak = tracemalloc.get_traced_memory()
+    tracemalloc.stop()
+    return seconds, peak
+
+
+def test_one_estate_from_each_tool(benchmark: Any, tmp_path: Path) -> None:
+    """The target for each tool is 1.5 times the CPU time and memory of the same estate from RVTools."""
+    estate = estate_formats.generate_estate(0, _ROWS)
+    measured = {}
+    for layout in estate_formats.WORKBOOKS:
+        path = estate_formats.write_estate(tmp_path, estate, layout)
+        if layout == "RVTools":  # this also loads the modules of all formats
+            benchmark.pedantic(read.import_files, args=([path],), rounds=1)
+        measured[layout] = _measure_import(path)
+    baseline_seconds, baseline_peak = measured["RVTools"]
+    for layout, (seconds, peak) in measured.items():
+        ratios = f"{seconds / baseline_seconds:.2f} times the CPU time, {peak / baseline_peak:.2f} times the memory"
+        benchmark.extra_info[layout] = ratios
+        print(f"{layout}: {ratios} ({seconds:.2f} s, {peak / 2**20:.0f} MiB)")
 
 
 def test_very_many_faults(benchmark: Any, tmp_path: Path) -> None:
