@@ -10,7 +10,7 @@ from wizard.cli.priced_choices import PricedChoices
 from wizard.cli.sizing_lines import sizing_lines
 from wizard.cli.summary import build_summary, describe_flags, describe_offer_total, finding_label
 from wizard.flow.outcome import topology_verdict
-from wizard.model.imported.measured import total_measured_use
+from wizard.model.imported.host_loads import measured_use_of
 from wizard.model.inputs.project import Project
 from wizard.model.inputs.standard import STANDARD_LABELS
 from wizard.model.labels.names import POOL_LABELS, ROLE_LABELS, VERDICT_LABELS, join_texts
@@ -108,7 +108,7 @@ def _describe_demand(project: Project, assessment: Assessment) -> Iterator[Text]
     )
     if demand.reserve_percent is not None:
         yield Text("Sized on measured usage, with {reserve} % headroom", reserve=demand.reserve_percent)
-    if usage := total_measured_use(project.workload.groups):
+    if usage := measured_use_of(project):
         yield usage.text
 
 

@@ -30,7 +30,7 @@ from wizard.project.site_layout import (
 if TYPE_CHECKING:
     from wizard.model.results.assessment import Assessment
 
-_USAGE_PATHS = ("workload.size_by", "workload.reserve_percent", "workload.shrink_memory")
+_USAGE_PATHS = ("workload.size_by", "workload.reserve_percent", "workload.measured_days", "workload.shrink_memory")
 
 
 BUDGET_VERDICT: Final = "budget-verdict"

@@ -16,7 +16,7 @@ from wizard.model.inputs.stored_inventory import (
     StoredInventory,
 )
 from wizard.model.labels.names import join_texts
-from wizard.model.parts.servers import Datastore, Server, server_model
+from wizard.model.parts.servers import Datastore, HostLoad, Server, server_model
 from wizard.model.values.faults import InputFault
 from wizard.model.values.text import Text
 
@@ -121,7 +121,7 @@ def replace_servers(servers: Sequence[Server], before: Sequence[Server], after: 
     """
     new = _count_rows(after)
     if _count_rows(before) == new:
-        return tuple(servers)
+        return tuple(_with_changed_load(server, before, after) for server in servers)
     imported = set(map(server_model, before))
     templates = {server_model(server): server for server in after if server_model(server) not in imported}
     still_listed = [server for server in servers if server_model(server) in imported]
@@ -137,11 +137,7 @@ def replace_servers(servers: Sequence[Server], before: Sequence[Server], after: 
     def replaced(row: _Row, count: int) -> Server:
         template = templates[row.model]
         earlier = by_place.get((row.model, row.place), template)
-        host_loads = []
-        for server in after:
-            if server.load and _row_of(server) == row:
-                host_loads += [server.load] * server.count
-        load = mean_load(host_loads)
+        load = _mean_host_load(server for server in after if _row_of(server) == row)
         fields = {"count": count, "year": row.year or template.year, "load": load or template.load}
         return template.model_copy(
             update=fields | row.place._asdict() | {"reusable": earlier.reusable, "drives": earlier.drives}
@@ -149,6 +145,22 @@ def replace_servers(servers: Sequence[Server], before: Sequence[Server], after: 
 
     rows = (replaced(row, count) for row, count in new.items() if row.model in templates)
     return (*(server for server in servers if server_model(server) not in imported), *rows)
+
+
+def _mean_host_load(servers: Iterable[Server]) -> HostLoad | None:
+    return mean_load(server.load for server in servers for _ in range(server.count))
+
+
+def _with_changed_load(row: Server, before: Sequence[Server], after: Sequence[Server]) -> Server:
+    """Return a row of the existing servers with the load of its imported hosts, if that has changed."""
+    if len(before) != len(after):
+        return row
+    pairs = [(old, new) for old, new in zip(before, after, strict=True) if _row_of(old)[:2] == _row_of(row)[:2]]
+    pairs = [(old, new) for old, new in pairs if old.year == row.year] or pairs
+    pairs = [(old, new) for old, new in pairs if (old.load, old.count) == (row.load, row.count)] or pairs
+    if all(old.load == new.load or server_model(old) != server_model(new) for old, new in pairs):
+        return row
+    return row.model_copy(update={"load": _mean_host_load(new for _, new in pairs)})
 
 
 class _Row(NamedTuple):

@@ -29,6 +29,7 @@ from wizard.inventory.marks import notes_settled_as_in
 from wizard.inventory.migration_obstacles import collect_obstacles
 from wizard.inventory.places import MAIN_PLACE, Place, SourcePlace, assign_places, current_places, source_places
 from wizard.inventory.source_vms import as_import_note
+from wizard.inventory.vm_load import hosts_with_longer_loads, vms_with_host_load
 from wizard.model.imported.planned_vms import PlannedVm, Statement, estimates_of, plan_vms
 from wizard.model.imported.source_clusters import chosen_targets, summarise_clusters
 from wizard.model.inputs.project import Project, Site
@@ -264,7 +265,7 @@ def with_vms_changed(inventory: StoredInventory, names: Collection[str], **field
 
 
 def with_exceptions_of(inventory: StoredInventory, earlier: StoredInventory) -> StoredInventory:
-    """Return an inventory that was read again with the user's choices for single VMs, and the hosts' years."""
+    """Return an inventory that was read again with the user's choices for single VMs, and for the hosts."""
     fields = {"excluded", "plan", "sql_server", "keeps_memory"}
     choices = {vm.name: vm.model_dump(include=fields, exclude_defaults=True) for vm in earlier.vms}
     vms = tuple(vm.model_copy(update=own) if (own := choices.get(vm.name)) else vm for vm in inventory.vms)
@@ -275,9 +276,10 @@ def with_exceptions_of(inventory: StoredInventory, earlier: StoredInventory) -> 
         return hosts.model_copy(update={"server": hosts.server.model_copy(update={"year": year})})
 
     notes = notes_settled_as_in(inventory, earlier)
-    return inventory.model_copy(
-        update={"vms": vms, "file_notes": notes, "hosts": tuple(map(with_year, inventory.hosts))}
-    )
+    dated = tuple(map(with_year, inventory.hosts))
+    hosts = hosts_with_longer_loads(dated, earlier.hosts)
+    vms = vms_with_host_load(vms, dated, hosts)
+    return inventory.model_copy(update={"vms": vms, "file_notes": notes, "hosts": hosts})
 
 
 def _find_edits(project: Project) -> _UserEdits:

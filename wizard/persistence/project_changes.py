@@ -16,21 +16,7 @@ from wizard.persistence.projects import plain_project, plain_value, project_from
 
 
 def change_project(project: Project, changes: Mapping[str, object]) -> Project:
-    """Return a validated copy of the project with some fields changed.
-
-    Parameters
-    ----------
-    project
-        The project; it stays as it is.
-    changes
-        New values by dotted path, such as ``workload.groups.0.memory``, written as in a project file. None restores
-        the default. The changes are checked together, so one may depend on another.
-
-    Raises
-    ------
-    InputFault
-        If a path or a value is invalid, with one line for each that starts with the path.
-    """
+    """Return a validated copy of the project with new values by dotted path, and nothing else changed."""
     fields = plain_project(project)
     # An answer closes the open question about it.
     fields["unknown"] = [path for path in project.unknown if path not in changes]

@@ -2,6 +2,7 @@
 
 import pytest
 from PySide6.QtGui import QAction
+from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QPushButton
 
 from tests.support.days import DAY
@@ -17,6 +18,7 @@ from wizard.model.parts.servers import Server
 from wizard.model.values.text import ENGLISH, Text
 from wizard.model.values.units import GIB
 from wizard.ui.configurator.cluster_switches import ClusterSwitches
+from wizard.ui.current_setup.estate import EstateCard
 
 pytestmark = pytest.mark.slow
 
@@ -118,3 +120,18 @@ def test_each_cluster_has_priced_ways(person):
     person.session.open(empty, None)
     person.go(StepId.EXISTING)
     assert page.equipment.isVisible()
+
+
+def test_the_load_of_a_cluster_is_entered_at_its_bar(person):
+    person.session.open(with_answer(draft_project(estate_of_clusters()), "workload.size_by", "measured"), None)
+    person.go(StepId.EXISTING)
+    card = person.window.view.stack.currentWidget().findChild(EstateCard)
+    row = next(iter(card.plan.rows.values()))
+    before = person.session.project.workload.groups
+    person.click(row.cpu_link)
+    QTest.keyClicks(card.load.percent.edit, "75")
+    person.wait()
+    assert row.cpu_link.text().replace("\xa0", " ") == "75 %"
+    assert person.session.project.workload.groups != before
+    person.click(row.cpu_link)
+    assert not card.load.isVisible()

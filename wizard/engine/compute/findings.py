@@ -11,6 +11,7 @@ from wizard.engine.compute.anti_affinity import anti_affinity_groups
 from wizard.engine.compute.cores import cores_for_widest_guest
 from wizard.engine.requirements.context import Context
 from wizard.engine.requirements.grown_demand import GuestClass
+from wizard.model.imported.host_loads import lacks_period
 from wizard.model.imported.measured import total_measured_use
 from wizard.model.labels.names import abbreviate_vm_names
 from wizard.model.results.findings import SHORT_MEASUREMENT_KEY, Finding
@@ -119,6 +120,8 @@ def _check_usage_sizing(context: Context) -> Iterator[Finding]:
         # A binding offer cannot ask its reader to measure for longer than it is valid.
         days = context.rules("measured.days")
         text = Text("To see the peaks, measure the VMs for {least:day|days} before the customer orders.", least=days)
+        if any(map(lacks_period, context.answers.groups)):
+            text = Text("The period of the measured peaks is not stated. Enter the days under Current setup.")
         yield replace(context.finding(Level.ADVICE, "measured.days/longer", text), seller_only=True)
 
 

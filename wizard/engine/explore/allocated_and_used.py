@@ -9,10 +9,11 @@ from wizard.engine.calculation.ledger import Ledger
 from wizard.engine.compute.cores import CORES_NEEDED_FORMULA
 from wizard.engine.requirements.answers import Answers
 from wizard.engine.requirements.cluster_requests import plan_clusters
-from wizard.engine.requirements.cpu_load import groups_with_host_load, ratio_limit_rule
+from wizard.engine.requirements.cpu_load import ratio_limit_rule
 from wizard.engine.requirements.defaults import resolve_answers
 from wizard.engine.requirements.grown_demand import Demand, project_demand
 from wizard.engine.requirements.usage_sizing import has_usage
+from wizard.model.imported.host_loads import groups_with_host_load
 from wizard.model.imported.measured import total_measured_use
 from wizard.model.inputs.project import Project
 from wizard.model.labels.names import join_texts

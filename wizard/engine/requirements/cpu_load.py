@@ -6,17 +6,18 @@ carry its part of the load counts with fewer cores.
 
 from __future__ import annotations
 
+from collections import defaultdict
+from collections.abc import Iterable
 from dataclasses import dataclass
 from fractions import Fraction
+from math import ceil
 from typing import NamedTuple
 
 from wizard.engine.calculation.formula import Formula
 from wizard.engine.calculation.ledger import Ledger
 from wizard.engine.requirements.answers import Answers
-from wizard.model.imported.measured import MeasuredUse, host_core_points, host_cpu_load
-from wizard.model.inputs.project import Project
-from wizard.model.inputs.site_settings import branch_count, default_site_name
-from wizard.model.inputs.workload import GuestGroup, Measured
+from wizard.model.imported.measured import MeasuredUse, total_measured_use
+from wizard.model.inputs.workload import GuestGroup
 from wizard.model.values.rulebook import Rulebook
 from wizard.model.values.text import Text
 from wizard.model.values.units import percent_to_share
@@ -71,7 +72,7 @@ def plan_cores(answers: Answers, ledger: Ledger) -> CorePlan:
         return CorePlan(answers.vcpus_per_core)
     unmeasured_vcpus = load.vcpus - use.vcpus
     reference_points = rules("measured.core_points")
-    reserve = percent_to_share(cpu_reserve_percent(use, answers.reserve_stated, rules))
+    reserve = percent_to_share(cpu_reserve_percent(answers.groups, answers.reserve_stated, rules))
     # A busy core whose throughput is unknown counts as a reference core.
     unrated_cores = use.vcpus_busy - load.rated_cores
     old_core_points = (load.points + unrated_cores * reference_points) / use.vcpus_busy
@@ -121,51 +122,20 @@ def _record_ratio(
     )
 
 
-def cpu_reserve_percent(use: MeasuredUse, stated: Fraction | None, rules: Rulebook) -> Fraction:
-    """Return the reserve on a CPU load: as stated, or else larger if the measurement may miss the peaks."""
+def cpu_reserve_percent(groups: Iterable[GuestGroup], stated: Fraction | None, rules: Rulebook) -> Fraction:
+    """Return the reserve on a CPU load: as stated, or else larger on the part whose measurement may miss the peaks."""
     if stated is not None:
         return stated
-    is_weak = use.statistic is not None and not use.covers_peaks(rules)
-    return rules("measured.weak_reserve_percent" if is_weak else "default.reserve_percent")
-
-
-def groups_with_host_load(project: Project, rules: Rulebook) -> tuple[GuestGroup, ...]:
-    """Return the groups, with the load of a site's hosts spread over its vCPUs unless one of its VMs was measured.
-
-    The groups must already include the VMs of all identical branches.
-    """
-    groups = project.workload.groups
-    servers = project.existing.servers
-    if not any(server.load for server in servers):
-        return groups
-    default_site = default_site_name(project)
-    occupied = {group.site for group in groups}
-    separate_sites = {site.name for site in project.sites if site.name in occupied or site.role != "data"}
-
-    def site_of(name: str | None) -> str | None:
-        return name if name in separate_sites else default_site
-
-    loads: dict[str | None, dict[str, object]] = {}
-    for site in {site_of(server.site) for server in servers}:
-        hosts = [server for server in servers if site_of(server.site) == site]
-        running = [group for group in groups if site_of(group.site) == site and not group.disks_only]
-        is_measured = any(group.measured and group.measured.cpu_percent is not None for group in running)
-        if not running or is_measured:
-            continue
-        load = host_cpu_load(hosts)
-        if load is None:
-            continue
-        vcpus = sum(group.count * group.vcpus for group in running)
-        busy_share = load.busy_cores * branch_count(project, site) / vcpus
-        loads[site] = load.for_vms(busy_share, host_core_points(hosts, rules))
-    if not loads:
-        return groups
-
-    def with_load(group: GuestGroup) -> GuestGroup:
-        site_load = loads.get(site_of(group.site))
-        if group.disks_only or site_load is None:
-            return group
-        measured = group.measured or Measured()
-        return group.model_copy(update={"measured": measured.model_copy(update=site_load)})
-
-    return tuple(with_load(group) for group in groups)
+    by_measurement: dict[tuple[object, ...], list[GuestGroup]] = {}
+    for group in groups:
+        if group.measured is not None and group.measured.cpu_percent and group.vcpus_per_core is None:
+            by_measurement.setdefault((group.measured.statistic, group.measured.days), []).append(group)
+    busy_by_reserve: defaultdict[Fraction, Fraction] = defaultdict(Fraction)
+    for use in filter(None, map(total_measured_use, by_measurement.values())):
+        is_weak = use.statistic is not None and not use.covers_peaks(rules)
+        reserve = rules("measured.weak_reserve_percent" if is_weak else "default.reserve_percent")
+        busy_by_reserve[reserve] += use.vcpus_busy
+    if len(busy_by_reserve) <= 1:
+        return next(iter(busy_by_reserve), rules("default.reserve_percent"))
+    mean = sum(reserve * busy for reserve, busy in busy_by_reserve.items()) / sum(busy_by_reserve.values())
+    return Fraction(ceil(mean))

@@ -40,6 +40,10 @@ class MeasuredUse:
     """Shortest measurement period in days; 0 means a single sample, null that it is unspecified."""
     statistic: Statistic | None = None
     """The weakest statistic of the CPU loads."""
+    is_mixed: bool = False
+    """Whether some CPU loads have another statistic."""
+    is_from_hosts: bool = False
+    """Whether some CPU loads are shares of the hosts', whose period says nothing about the VMs' memory."""
 
     @property
     def text(self) -> Text:
@@ -52,11 +56,15 @@ class MeasuredUse:
             used = self.memory_used_bytes
             allocated = self.memory_bytes
             parts.append(Text("{used:size} of {given:size} memory", used=used, given=allocated))
+        if self.is_from_hosts and self.vcpus and self.memory_bytes and not self.is_sample:
+            return Text("The VMs use {cpu} ({period}) and {memory}", cpu=parts[0], period=self.period, memory=parts[1])
         return Text("The VMs use {what}, {period}", what=join_with_and(parts), period=self.period)
 
     @property
     def period(self) -> Text:
         """The statistic and the measurement period as text."""
+        if self.is_mixed and self.is_sample:
+            return Text("partly measured at a single point in time")
         return describe_measurement(self.statistic, self.days)
 
     @property
@@ -114,7 +122,8 @@ class HostCpuLoad(NamedTuple):
     def for_vms(self, share: Fraction, core_points: Fraction | None) -> dict[str, object]:
         """Return the fields of ``Measured`` for VMs that cause this load with a share of their vCPUs."""
         percent = min(share, Fraction(1)) * 100
-        return {"cpu_percent": percent, "statistic": self.statistic, "days": self.days, "core_points": core_points}
+        measurement = {"statistic": self.statistic, "days": self.days, "from_hosts": True}
+        return {"cpu_percent": percent, "core_points": core_points, **measurement}
 
 
 def host_cpu_load(servers: Iterable[Server]) -> HostCpuLoad | None:
@@ -163,6 +172,7 @@ def total_measured_use(groups: Iterable[GuestGroup]) -> MeasuredUse | None:
             group.measured.memory,
             group.measured.days,
             group.measured.statistic,
+            group.measured.from_hosts,
         )
         for group in groups
         if group.measured is not None and not group.disks_only
@@ -179,6 +189,7 @@ class Sample(NamedTuple):
     memory_used: int | None
     days: int | None
     statistic: Statistic | None = None
+    from_hosts: bool = False
 
 
 def sum_samples(samples: Iterable[Sample]) -> MeasuredUse | None:
@@ -187,7 +198,9 @@ def sum_samples(samples: Iterable[Sample]) -> MeasuredUse | None:
     percentages = Counter[int]()  # by denominator, since adding thousands of fractions is slow
     days: list[int | None] = []
     statistics: set[Statistic | None] = set()
+    is_from_hosts = False
     for sample in samples:
+        is_from_hosts = is_from_hosts or sample.from_hosts
         statistics.add(sample.statistic)
         days.append(sample.days)
         if sample.cpu_percent is not None and sample.vcpus:
@@ -199,4 +212,7 @@ def sum_samples(samples: Iterable[Sample]) -> MeasuredUse | None:
     busy = percent_to_share(sum(Fraction(total, denominator) for denominator, total in percentages.items()))
     stated = [period for period in days if period is not None]
     shortest = min(stated, default=None)
-    return MeasuredUse(busy, vcpus, used, memory, shortest, weakest_statistic(statistics)) if days else None
+    if not days:
+        return None
+    is_mixed = len(statistics - {None}) > 1
+    return MeasuredUse(busy, vcpus, used, memory, shortest, weakest_statistic(statistics), is_mixed, is_from_hosts)

@@ -180,6 +180,8 @@ class Workload(InputModel):
 
     For a CPU load that may miss the peaks, the default is rule ``measured.weak_reserve_percent``.
     """
+    measured_days: Annotated[int, Field(ge=1, le=10_000)] | None = Field(default=None, exclude_if=not_)
+    """The period of percentiles and peaks whose file states none, in days."""
     shrink_memory: bool | None = None
     """Whether sizing by usage gives VMs less memory: their usage plus the headroom, rounded up to whole GiB.
 

@@ -132,7 +132,7 @@ class Server(InputModel):
     support_until: date | None = None
     """Last day of the manufacturer's support."""
     load: HostLoad | None = None
-    """The measured load. It sizes the cores if no VM of the same site has a measured CPU load of its own."""
+    """The measured load. It sizes the cores of their VMs, unless those have a better measurement of their own."""
 
     def without_load(self) -> Server:
         """Return the hardware alone, which is the same in every export."""

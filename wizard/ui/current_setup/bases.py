@@ -19,6 +19,7 @@ from wizard.choices.current_setup.choices import (
 from wizard.choices.current_setup.overview import has_imported_hosts
 from wizard.choices.current_setup.prices import TodayPrices
 from wizard.inventory.regrouping import with_choices
+from wizard.model.imported.host_loads import lacks_period
 from wizard.model.imported.planned_vms import DISK_BASIS_LABELS
 from wizard.model.labels.field_table import FIELDS
 from wizard.model.results.exploration import BASIS_LABELS, BasisOption, SizingBasis
@@ -179,7 +180,8 @@ class SizingBases(DecisionCard):
         )
         self.settings.toggled.connect(self._show_settings)
         self.storage = StorageBasis(session)
-        for widget in (self._columns, self._note, self.storage):
+        self.period = ProjectFields(session, "workload.measured_days")
+        for widget in (self._columns, self._note, self.period, self.storage):
             self.add(widget)
         self.body.addWidget(self.settings.button, 0, Qt.AlignmentFlag.AlignLeft)
         self.add(self.settings.summary)
@@ -202,6 +204,9 @@ class SizingBases(DecisionCard):
         self.setVisible(bool(project.workload.groups) and bool(self._options or note or has_storage_choice(project)))
         for widget in (self._columns, self.settings, self.settings.button):
             widget.setVisible(bool(self._options))
+        workload = project.workload
+        self.period.setVisible(workload.measured_days is not None or any(map(lacks_period, workload.groups)))
+        self.period.refresh()
         self.storage.refresh()
         self.settings.refresh()
         self._show_settings()

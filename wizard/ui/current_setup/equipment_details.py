@@ -10,6 +10,7 @@ from wizard.ui.current_setup.equipment_kinds import EquipmentKind
 from wizard.ui.models.columns import EditableColumn
 from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import localise
+from wizard.ui.widgets.base import create_label, show_text
 from wizard.ui.widgets.fields.form import ChoiceField, FormField, LineField, unknown_placeholder
 from wizard.ui.widgets.fields.project_fields import ConditionalFields
 
@@ -28,6 +29,8 @@ class EquipmentDetails(QFrame):
         column = QVBoxLayout(self)
         column.setContentsMargins(12, 8, 12, 12)
         column.addWidget(self._grid)
+        self.remark = create_label("", "caption", wrap=True)
+        column.addWidget(self.remark)
 
     def _create_field(self, column: EditableColumn) -> FormField:
         kind = self._kind
@@ -54,3 +57,6 @@ class EquipmentDetails(QFrame):
             if column.applies_to(project) or field.is_set():
                 shown.append(name)
         self._grid.show_only(shown)
+        stored = self._kind.read(project, row)
+        remarks = () if stored is None else self._kind.remarks(project, stored)
+        show_text(self.remark, " ".join(map(localise, remarks)))

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import partial
 from typing import Any, Final, get_args
@@ -15,6 +15,7 @@ from wizard.choices.current_setup.equipment import (
     with_equipment_row,
     without_equipment_row,
 )
+from wizard.choices.current_setup.host_load import describe_server_load
 from wizard.model.imported.measured import STATISTIC_LABELS
 from wizard.model.inputs.project import Project, TenGigabitConnector
 from wizard.model.labels.names import STORAGE_LABELS
@@ -68,6 +69,8 @@ class EquipmentKind:
     """For a column that only some rows have, whether a row has it. The row is None until it is stored."""
     doubts: Mapping[str, Callable[[Any], Text | None]] = field(default_factory=dict)
     """For a column whose value may be assumed, what a stored row says about that."""
+    remarks: Callable[[Project, Any], Iterable[Text]] = lambda project, row: ()
+    """What a stored row says about those of its details that are not used."""
 
     def asks(self, key: str, project: Project, record: object) -> bool:
         """Return whether a row has the field of a column."""
@@ -170,8 +173,9 @@ def server_kind(this_year: int) -> EquipmentKind:
         tooltips={
             "name": Text("For a known model, its age and its limits for upgrades are looked up."),
             "drives": Text("For example: 8 × 3.84 TB SSD + 2 × 12 TB HDD"),
-            "load.cpu_percent": Text("Sizes the cores of VMs that were not imported with a load."),
+            "load.cpu_percent": Text("Sizes the cores of the VMs on these servers."),
         },
+        remarks=describe_server_load,
         rows=lambda project: project.existing.servers,
         store=lambda project, values, row: with_equipment_row(project, values, SERVERS_PATH, row),
         remove=lambda project, row: without_equipment_row(project, SERVERS_PATH, row),

@@ -19,6 +19,7 @@ from wizard.choices.current_setup.overview import (
 )
 from wizard.model.values.text import Text
 from wizard.ui.current_setup.controls import GAP
+from wizard.ui.current_setup.load_editor import LoadEditor
 from wizard.ui.current_setup.plan_table import PlanTable, PurchaseYear
 from wizard.ui.state.session import Session
 from wizard.ui.text.equipment import DrivesCodec
@@ -27,6 +28,7 @@ from wizard.ui.widgets.base import (
     CARD_PADDING,
     Card,
     ComboBox,
+    create_button,
     create_label,
 )
 from wizard.ui.widgets.fields.form import LineField
@@ -109,7 +111,8 @@ class EstateCard(Card):
         self.body.setContentsMargins(CARD_PADDING, GAP, CARD_PADDING, GAP)
         self.body.setSpacing(6)
         self._sites: list[str | None] = []
-        self.plan = PlanTable(session)
+        self.load = LoadEditor(session)
+        self.plan = PlanTable(session, self.load.toggle)
         self.add(self.plan)
         self.place = ComboBox()
         self.place.setAccessibleName(tr("Site"))
@@ -128,7 +131,11 @@ class EstateCard(Card):
         bought.addWidget(self.year)
         bought.addStretch(1)
         self._figures[0].column.insertWidget(2, self._bought)
+        self.cpu_link = create_button(tr("Enter the CPU load"), "link", name="cpu-load")
+        self.cpu_link.clicked.connect(lambda: self.load.toggle(None))
+        self._figures[1].column.insertWidget(4, self.cpu_link, 0, Qt.AlignmentFlag.AlignLeft)
         self.add(self._columns)
+        self.add(self.load)
         self.drives = HostDrives(session)
         self.add(self.drives)
 
@@ -144,6 +151,12 @@ class EstateCard(Card):
             self.place.addItems([site or tr("All sites") for site in sites])
         self.place.setVisible(len(sites) > 1 and not self.plan.rows)
         self._columns.setVisible(not self.plan.rows)
+        # One figure for the hosts of several sites would overwrite that of each.
+        has_one_load = not self.plan.rows and len(sites) == 1 and bool(project.existing.servers)
+        self.cpu_link.setVisible(has_one_load)
+        if not (has_one_load if self.load.source is None else self.load.source in self.plan.rows):
+            self.load.close_fields()
+        self.load.refresh()
         if self.plan.rows:
             return
         estate = estate_at(project, sites[self.place.currentIndex()])

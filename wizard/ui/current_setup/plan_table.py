@@ -2,17 +2,18 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from fractions import Fraction
 from functools import partial
 from typing import Final, cast
 
 from PySide6.QtCore import Qt
 from PySide6.QtGui import QStandardItemModel
-from PySide6.QtWidgets import QGridLayout, QHBoxLayout, QLabel, QWidget
+from PySide6.QtWidgets import QGridLayout, QHBoxLayout, QLabel, QPushButton, QWidget
 
 from wizard.choices.current_setup.overview import SourceRow, source_rows
 from wizard.choices.current_setup.plan import with_proposals_followed, with_purchase_year, with_targets
+from wizard.inventory.entered_load import can_enter_load
 from wizard.model.imported.source_clusters import TARGET_LABELS, source_label
 from wizard.model.imported.vm_proposals import is_plan_open
 from wizard.model.inputs.stored_inventory import ClusterTarget, Location
@@ -88,12 +89,12 @@ class PurchaseYear(ComboBox):
 
 
 class _LoadCell(QWidget):
-    """A load as a bar with its percentage."""
+    """A load as a bar with its percentage, which is a link if the load can be entered."""
 
-    def __init__(self) -> None:
+    def __init__(self, percent: QLabel | QPushButton) -> None:
         super().__init__()
         self._bar = LoadBar(marks_limit=False)
-        self._percent = create_label("100 %", "amount")
+        self._percent = percent
         self._percent.setMinimumWidth(self._percent.sizeHint().width())
         row = QHBoxLayout(self)
         row.setContentsMargins(_LOAD_INDENT, 0, 0, 0)
@@ -111,7 +112,7 @@ class _LoadCell(QWidget):
 class _ClusterRow:
     """The widgets of one source cluster."""
 
-    def __init__(self, session: Session, location: Location) -> None:
+    def __init__(self, session: Session, location: Location, edit_load: Callable[[Location], None]) -> None:
         self._session = session
         self._location = location
         name = localise(source_label(location))
@@ -120,7 +121,11 @@ class _ClusterRow:
         self.year = PurchaseYear(session, location)
         self.hosts = create_label("", "amount")
         self.vms = create_label("", "amount")
-        self.loads = (_LoadCell(), _LoadCell())
+        self.cpu_link = create_button("100 %", "link", name="cpu-load")
+        self.cpu_link.setAccessibleName(f"{name}: {tr('Enter the CPU load')}")
+        self.cpu_link.setToolTip(tr("Enter the CPU load"))
+        self.cpu_link.clicked.connect(lambda: edit_load(location))
+        self.loads = (_LoadCell(self.cpu_link), _LoadCell(create_label("100 %", "amount")))
         self.help = HelpButton()
         self.help.setAccessibleName(f"{name}: {tr('Why this target?')}")
         self.help.clicked.connect(self._explain)
@@ -141,6 +146,7 @@ class _ClusterRow:
         self.vms.setText(localise(row.vms))
         for cell, share in zip(self.loads, row.loads, strict=True):
             cell.show_share(share)
+        self.cpu_link.setEnabled(can_enter_load(self._session.project, self._location))
         self.year.show_servers(row.servers)
         self._target = None if is_open else row.target
         self.targets.show_answer(self._target)
@@ -166,9 +172,10 @@ class PlanTable(QWidget):
 
     path = "inventory.choices"
 
-    def __init__(self, session: Session) -> None:
+    def __init__(self, session: Session, edit_load: Callable[[Location], None]) -> None:
         super().__init__()
         self._session = session
+        self._edit_load = edit_load
         self.setObjectName("plan")
         self.rows: dict[Location, _ClusterRow] = {}
         self._headings: list[QLabel] = [create_label(localise(text), "caption") for text in _HEADINGS]
@@ -196,7 +203,7 @@ class PlanTable(QWidget):
                 for widget in (*old.cells, old.reason):
                     widget.hide()
                     widget.deleteLater()
-            self.rows = {location: _ClusterRow(self._session, location) for location in shown}
+            self.rows = {location: _ClusterRow(self._session, location, self._edit_load) for location in shown}
             self._arrange()
         for location, row in shown.items():
             self.rows[location].show_row(row, is_open=is_plan_open(project))

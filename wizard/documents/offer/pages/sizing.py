@@ -27,8 +27,7 @@ from wizard.documents.offer.technical.network import MAX_SITE_TYPES
 from wizard.documents.offer.technical.prerequisites import prerequisite_blocks
 from wizard.documents.offer.technical.replication import replication_section
 from wizard.documents.wording.formatting import NBSP
-from wizard.model.imported.measured import total_measured_use
-from wizard.model.inputs.site_settings import with_site_settings_in_groups
+from wizard.model.imported.host_loads import measured_use_of
 from wizard.model.labels.names import NETWORK_LABELS, abbreviate_names
 from wizard.model.parts.topology import Topology
 from wizard.model.results.assessment import Assessment
@@ -246,7 +245,7 @@ def _reserve_notes(source: DocumentSource) -> Iterator[Block]:
     offer = source.offer
     if offer.assessment.demand.reserve_percent is None:
         return
-    use = total_measured_use(with_site_settings_in_groups(offer.project).workload.groups)
+    use = measured_use_of(offer.project)
     texts = [] if use is None else [Text("{text}.", text=use.text)]
     texts += (assumption.text for assumption in offer.assessment.assumptions if assumption.key == "workload.size_by")
     texts += _describe_load_cores(offer.assessment)

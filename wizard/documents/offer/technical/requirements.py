@@ -24,11 +24,11 @@ from wizard.documents.blocks import (
 from wizard.documents.offer.same_sites import MIN_BRANCHES_TO_MERGE
 from wizard.documents.offer.source import DocumentSource
 from wizard.documents.wording.formatting import MAX_SENTENCE_LENGTH, truncate_line
-from wizard.model.imported.measured import total_measured_use
+from wizard.model.imported.host_loads import measured_use_of
 from wizard.model.inputs.answers import get_answer
 from wizard.model.inputs.mail_gateways import mail_gateway_vms
 from wizard.model.inputs.project import Availability, Backup, ExternalStorage, Site, SiteLink
-from wizard.model.inputs.site_settings import branch_count, with_site_settings_in_groups
+from wizard.model.inputs.site_settings import branch_count
 from wizard.model.inputs.standard import STANDARD_LABELS
 from wizard.model.inputs.workload import GuestGroup, Measured
 from wizard.model.labels.field_table import FIELDS
@@ -265,7 +265,7 @@ def _demand_paragraph(source: DocumentSource) -> Block:
 
 def measured_use_blocks(source: DocumentSource) -> Iterable[Block]:
     """Yield the measured use of the VMs, and whether they are sized by use or by allocation."""
-    use = total_measured_use(with_site_settings_in_groups(source.offer.project).workload.groups)
+    use = measured_use_of(source.offer.project)
     reserve = source.offer.assessment.demand.reserve_percent
     render = source.formatter.render
     if reserve is not None:

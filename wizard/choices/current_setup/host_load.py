@@ -1,0 +1,64 @@
+"""Changes of the hosts' load, and what the Current setup step says about one that sizes nothing."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+
+from wizard.model.imported.host_loads import hosts_with_unused_load
+from wizard.model.inputs.project import Project
+from wizard.model.parts.servers import HostLoad, Server
+from wizard.model.values.text import Language, Text
+from wizard.persistence import project_changes
+from wizard.persistence.languages import language
+
+
+def with_loads_followed(before: Project, edited: Project, locale: Language) -> Project:
+    """Return an edited project whose imported VMs follow a changed load of their hosts."""
+    if edited.inventory is None or edited.existing.servers == before.existing.servers:
+        return edited
+    from wizard.inventory.entered_load import with_edited_loads_followed  # slow to import
+
+    return with_edited_loads_followed(before, edited, locale)
+
+
+def change_project(project: Project, changes: Mapping[str, object]) -> Project:
+    """Return a validated copy of the project with some fields changed. Imported VMs follow their hosts' load.
+
+    Parameters
+    ----------
+    project
+        The project; it stays as it is.
+    changes
+        New values by dotted path, such as ``workload.groups.0.memory``, written as in a project file. None restores
+        the default. The changes are checked together, so one may depend on another.
+
+    Raises
+    ------
+    InputFault
+        If a path or a value is invalid, with one line for each that starts with the path.
+    """
+    changed = project_changes.change_project(project, changes)
+    return with_loads_followed(project, changed, language(changed.customer.language))
+
+
+def describe_unused_load(project: Project, load: HostLoad | None, servers: Sequence[Server]) -> Iterator[Text]:
+    """Yield a sentence for each part of some hosts' load that does not size their VMs."""
+    if load is None:
+        return
+    if load.cpu_percent is not None and project.workload.groups:
+        unused = hosts_with_unused_load(project)
+        if servers and all(server in unused for server in servers):
+            yield Text("This CPU load is not used, because the VMs have measurements of their own.")
+        elif project.workload.size_by == "allocated":
+            yield Text("The VMs are sized as allocated, so this CPU load counts only if it needs more cores.")
+    if load.statistic == "snapshot" and load.days:
+        yield Text("The days are not used for a single sample.")
+    if load.statistic != "snapshot" and load.days == 0:
+        yield Text("With 0 days, the load counts as a single sample.")
+
+
+def describe_server_load(project: Project, server: Server) -> Iterator[Text]:
+    """Yield the same for a row of the existing servers, which also has the memory in use."""
+    yield from describe_unused_load(project, server.load, [server])
+    if server.load is not None and server.load.memory_percent is not None:
+        yield Text("The memory in use is shown, but does not size the VMs.")
