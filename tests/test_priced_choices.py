@@ -114,8 +114,10 @@ def test_every_priced_choice_gives_its_total(name):
         # An option to meet the budget also fits the design again, so it is another click than the answer alone.
         is_fitted_again = choice.project.budget.concessions != deal.project_to_edit.budget.concessions
         totals[choice.name, is_fitted_again].add(choice.total)
-        if choice.view not in ("backup", "budget", "self-assessment") and deal.project.asks_for_backup:
-            design = after.sized
+        design = after.sized
+        if choice.name == "spare-backup":
+            assert design.outside_backup.spare_server_drives or design.blockers
+        elif choice.view not in ("backup", "budget", "self-assessment") and deal.project.asks_for_backup:
             assert had - {"offsite"} <= items_in(design.configuration.backup) or design.blockers, choice[:2]
     assert {name: prices for name, prices in totals.items() if len(prices) > 1} == {}
 
