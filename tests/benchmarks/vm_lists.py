@@ -34,6 +34,7 @@ def guest_row(headings: Sequence[str], index: int) -> list[Any]:
         **dict.fromkeys(("Memory", "Size MiB"), 1024 * (1 + index % 16)),
         **dict.fromkeys(("Total disk capacity MiB", "Capacity MiB", "Provisioned MiB"), 20_480 + index),
         "In Use MiB": 9_000 + index,
+        **dict.fromkeys(("Cluster rule(s)", "Cluster rule name(s)"), ""),
     }
     return [
         values.get(heading, (f"{heading[:9]} {index % 40}", index % 90, False)[len(heading) % 3])

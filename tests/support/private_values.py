@@ -16,9 +16,12 @@ from tests.support.offers.secrets import amount_spellings, extract_all_texts
 from tests.support.paths import ROOT
 from tests.support.prices.article_lists import catalogue_with, write_list
 from wizard.flow.sizing import Sizer
+from wizard.inventory.regrouping import with_choices, with_vms_changed
 from wizard.model.inputs.project import Project
+from wizard.model.inputs.stored_inventory import VmRule
 from wizard.model.parts.catalogue import Price, SavedArticle
 from wizard.model.parts.price_mapping import PriceMapping
+from wizard.model.values.text import ENGLISH
 from wizard.offer.items.position_edits import change_group, change_position
 from wizard.persistence.catalogues import bundled_catalogue
 from wizard.persistence.project_changes import change_project
@@ -84,6 +87,7 @@ PRIVATE_VALUES = {
     ),
     "answer to another tender": PrivateValue({"MarkedOtherTender"}, {SELLER}, "TenderAnswer.requirement"),
     "VM name": PrivateValue({"erp02"}, {SELLER, CUSTOMER, INSTALLER}, "SourceVm.name"),
+    "rule name": PrivateValue({"MarkedRule"}, {SELLER}, "VmRule.name"),
     "host name": PrivateValue({"marked-node"}, {SELLER, INSTALLER}, "Project.handover"),
 }
 """The fields of a project that are not listed here are in ``tests/data/public_fields.txt``."""
@@ -161,6 +165,9 @@ def marked_project():
         path = f"{folder}/imported.rackwright"
         run_command("import", ROOT / "templates/samples/sample-rvtools.xlsx", "--accept-plan", "--out", path)
         project = change_project(read_project(path), _MARKED_ANSWERS)
+    rule = VmRule(kind="apart", name="MarkedRule")
+    inventory = with_vms_changed(project.inventory, {"dc01", "dc02"}, rules=(rule,))
+    project = with_choices(project.model_copy(update={"inventory": inventory}), ENGLISH, anti_affinity="keep")
     deal = Deal(project, marked_sizer()).type_server_price(21_000)
     sources = {"price_source": "MarkedSupplier", "supplier_remark": "MarkedSupplier"}
     switch = next(line for line in deal.offer.lines if line.group == "network")

@@ -44,6 +44,7 @@ class GroupProfile(NamedTuple):
     stopped: bool
     keeps_memory: bool
     ha: bool | None
+    apart: str | None
     row_name: str = ""
     list_row: int | None = None
     edits: Edits = ()
@@ -81,6 +82,7 @@ def profile_of(vm: PlannedVm, place: Place, edits: Edits = ()) -> GroupProfile:
         source.is_stopped,
         source.keeps_memory,
         source.ha,
+        vm.apart,
     )
     if not edits:
         return profile

@@ -65,6 +65,7 @@ def _as_source_vm(guest: Guest, name: str, memory_factor: int, observations: dic
         "networks": tuple(network[:MAX_NAME_LENGTH] for network in guest.networks[:_MAX_NETWORKS]),
         "firmware": guest.firmware,
         "ha": guest.ha,
+        "rules": guest.rules,
         "vcpus": guest.vcpus or None,
         "memory": guest.memory_bytes * memory_factor if guest.memory_bytes else None,
         "disk": guest.disk_bytes,

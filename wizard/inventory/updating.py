@@ -14,12 +14,14 @@ from wizard.inventory.importing import (
 from wizard.inventory.regrouping import with_exceptions_of, with_inventory
 from wizard.inventory.source_vms import as_import_note
 from wizard.model.imported.inventory import Inventory
+from wizard.model.imported.vm_proposals import planned_rules
+from wizard.model.imported.vm_rules import list_apart_rules
 from wizard.model.inputs.project import Project
 from wizard.model.inputs.stored_inventory import ImportChoices, StoredInventory
 from wizard.model.labels.names import abbreviate_names
 from wizard.model.values.text import Language, Text
 
-_COMPARED = ("vcpus", "memory", "disk", "provisioned", "power")
+_COMPARED = ("vcpus", "memory", "disk", "provisioned", "power", "rules")
 """What makes a VM a changed one. Used space and load differ in every export."""
 
 
@@ -67,6 +69,9 @@ def update_from_import(project: Project, inventory: Inventory, choices: ImportCh
     for template, names in zip(_NAME_TEMPLATES, changes, strict=True):
         if names:
             notes.append(as_import_note(template.filled(names=abbreviate_names(names))))
+    if lost := _lost_rules(earlier, newer):
+        text = Text("anti-affinity rules that the newer inventory lacks are no longer planned: {names}")
+        notes.append(as_import_note(text.filled(names=", ".join(lost)), is_doubt=True))
     first, *others = newer.file_notes
     fields = {
         "choices": choices,
@@ -82,6 +87,14 @@ def update_from_import(project: Project, inventory: Inventory, choices: ImportCh
     # The hosts of other formats follow from the stored inventory, with what the user has entered for them.
     existing = merge_existing_servers(project.existing, inventory) if inventory.cluster.nodes else project.existing
     return within_stored_limit(with_inventory(project.model_copy(update={"existing": existing}), stored, language))
+
+
+def _lost_rules(earlier: StoredInventory, newer: StoredInventory) -> list[str]:
+    """Return the names of the kept rules that are gone. The newer file may come from a tool that exports none."""
+    if earlier.choices.anti_affinity != "keep":
+        return []
+    remaining = {rule.name for rule in list_apart_rules(newer.vms)}
+    return [rule.name for rule in planned_rules(earlier) if rule.name not in remaining]
 
 
 _NAME_TEMPLATES = (Text("New: {names}"), Text("Gone: {names}"), Text("Changed: {names}"))

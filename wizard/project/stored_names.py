@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from functools import partial
 
+from wizard.model.imported.vm_rules import RULE_LABEL
 from wizard.model.inputs.answers import with_answers
 from wizard.model.inputs.design_parts import DesignPart
 from wizard.model.inputs.project import ComparedDesign, DesignAnswers, DesignOption, Existing, Project, UnnamedDesign
@@ -68,6 +69,13 @@ def renamed_part_marks(
     return marks
 
 
+def rename_label(label: str | None, rename: Renamer) -> str | None:
+    """Rename an anti-affinity label. That of an imported rule reveals nothing, and another would count as an edit."""
+    if label is None or RULE_LABEL.fullmatch(label):
+        return label
+    return rename("apart", label)
+
+
 def _rename_answers(answers: DesignAnswers, rename: Renamer) -> DesignAnswers:
     rename_site = partial(rename, "site")
     sites = tuple(site.model_copy(update={"name": rename_site(site.name)}) for site in answers.sites)
@@ -75,7 +83,7 @@ def _rename_answers(answers: DesignAnswers, rename: Renamer) -> DesignAnswers:
         link.model_copy(update={"between": tuple(map(rename_site, link.between))}) for link in answers.site_links
     )
     groups = tuple(
-        group.model_copy(update={**renamed_place(group, rename), "apart": group.apart and rename("apart", group.apart)})
+        group.model_copy(update={**renamed_place(group, rename), "apart": rename_label(group.apart, rename)})
         for group in answers.site_groups
     )
     backup = answers.backup
@@ -100,6 +108,7 @@ def rename_inventory(inventory: StoredInventory, rename: Renamer) -> StoredInven
             "system": rename("system", vm.system),
             "host": rename("host", vm.host),
             "networks": tuple(rename("network", network) for network in vm.networks),
+            "rules": tuple(rule.model_copy(update={"name": rename("rule", rule.name)}) for rule in vm.rules),
         }
         return vm.model_copy(update=names | location(vm))
 

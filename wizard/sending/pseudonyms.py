@@ -16,7 +16,7 @@ from wizard.model.inputs.project import Customer, Project
 from wizard.model.inputs.pseudonyms import NameKey
 from wizard.model.parts.renaming import Renamer, rename_server, renamed_place
 from wizard.persistence.hardware import bundled_hardware
-from wizard.project.stored_names import rename_inventory, rename_options, rename_stored_hardware
+from wizard.project.stored_names import rename_inventory, rename_label, rename_options, rename_stored_hardware
 
 _COPIED_FIELDS: Final = frozenset(
     {
@@ -100,7 +100,7 @@ def rename_all(project: Project, rename: Renamer) -> Project:
                 "name": rename("guest", group.name),
                 "members": tuple(rename("guest", name) for name in group.members),
                 **renamed_place(group, rename),
-                "apart": group.apart and rename("apart", group.apart),
+                "apart": rename_label(group.apart, rename),
             }
         )
         for group in workload.groups

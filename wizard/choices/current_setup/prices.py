@@ -13,8 +13,11 @@ from wizard.choices.current_setup.reuse_questions import SUBJECT_LABELS, ReusePr
 from wizard.choices.current_setup.switches import SwitchPrices, price_speeds
 from wizard.choices.current_setup.way_prices import WayPrice, price_way
 from wizard.engine.explore.design_summary import summarise_design
+from wizard.inventory.regrouping import with_choices
+from wizard.model.imported.vm_proposals import planned_rules
 from wizard.model.inputs.project import Project
 from wizard.model.inputs.stored_inventory import HardwareWay
+from wizard.model.labels.names import join_texts
 from wizard.model.results.change_pricing import Change, ChangePricer, PricedChange, SizeFunction
 from wizard.model.results.exploration import BASIS_LABELS, BasisOption, SizingBasis
 from wizard.model.values.calculation import without_provenance
@@ -32,6 +35,8 @@ class TodayPrices:
     side_changes: Mapping[SizingBasis, Text | None] = field(default_factory=dict)
     """What else each basis does to the design."""
     switches: SwitchPrices = field(default_factory=dict)
+    rules: PricedChange | None = None
+    """The change that keeps the imported anti-affinity rules, or that drops them if they are kept."""
 
 
 def today_prices(
@@ -55,6 +60,8 @@ def today_prices(
     first = [subject for subject in reversed(list(SUBJECT_LABELS)) if subject not in last]
     for answer, answer_price in price_answers(pricer, clusters, first):
         yield (prices := replace(prices, answers={**prices.answers, answer.key: answer_price}))
+    if rules := price_rules(pricer, language):
+        yield (prices := replace(prices, rules=rules))
     for option, change in price_bases(pricer, language):
         prices = replace(prices, bases={**prices.bases, option.basis: option})
         if option.figures is not None:
@@ -64,6 +71,43 @@ def today_prices(
         yield (prices := replace(prices, switches=switches))
     for answer, answer_price in price_answers(pricer, clusters, last):
         yield (prices := replace(prices, answers={**prices.answers, answer.key: answer_price}))
+
+
+def price_rules(pricer: ChangePricer, language: Language) -> PricedChange | None:
+    """Price keeping the imported anti-affinity rules, or dropping them if they are kept; None without such rules."""
+    inventory = pricer.project.inventory
+    if inventory is None or not planned_rules(inventory):
+        return None
+    if inventory.choices.anti_affinity == "keep":
+        answer = "drop"
+        title = Text("Without the rules")
+    else:
+        answer = "keep"
+        title = Text("With the rules")
+    choose = partial(with_choices, language=language, anti_affinity=answer)
+    return pricer.price(Change(answer, title, choose))
+
+
+def describe_rule_price(change: PricedChange) -> Text | None:
+    """Say what the other answer on the anti-affinity rules does to the total and to the number of nodes."""
+    if change.obstacle is not None:
+        return Text("{answer}: {effect}", answer=change.title, effect=change.obstacle)
+    if change.basis is None or change.difference_net is None:
+        return None
+    if change.difference_net > 0:
+        effect = Text("{net:estimate} {currency} more")
+    elif change.difference_net < 0:
+        effect = Text("{net:estimate} {currency} less")
+    else:
+        effect = Text("no change in price")
+    effects = [effect.filled(net=abs(change.difference_net), currency=change.basis.assessment.currency)]
+    before = change.basis.assessment.chosen
+    after = change.design
+    if before and after and after.node_count != before.node_count:
+        effects.append(Text("{n:node|nodes} instead of {before}", n=after.node_count, before=before.node_count))
+    if side_changes := change.describe_side_changes():
+        return Text("{answer}: {effect}. {more}", answer=change.title, effect=join_texts(effects), more=side_changes)
+    return Text("{answer}: {effect}.", answer=change.title, effect=join_texts(effects))
 
 
 def price_bases(pricer: ChangePricer, language: Language) -> Iterator[tuple[BasisOption, PricedChange]]:

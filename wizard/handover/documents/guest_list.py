@@ -28,11 +28,13 @@ OBSTACLE_TASKS: Final[Mapping[VmObstacle, Text]] = {
     "independent-disk": Text("independent disk: cannot be copied from a snapshot"),
     "secure-boot": Text("Secure Boot: add an EFI disk with pre-enrolled keys"),
     "untested-host": Text("ESXi version not tested with the importer: try it in the pilot"),
+    "cluster-rule": Text("has a cluster rule that guests.sh does not create: add it by hand if it is still needed"),
     "open-powered-off": Text("powered off: decide whether it is still needed"),
     "open-replicas": Text("seems to be a replica: decide whether it moves"),
     "open-appliances": Text("seems to be an appliance of the old platform: decide whether it moves"),
     "open-backup-servers": Text("seems to hold today’s backups: decide whether it moves"),
     "open-sql-server": Text("seems to run SQL Server: clarify its licence"),
+    "open-anti-affinity": Text("has an anti-affinity rule today: decide whether it is kept"),
 }
 _LONG_COPY_TASK: Final = Text("copy takes longer than a wave: plan the downtime, or use live import")
 _YES = Text("yes")

@@ -14,7 +14,7 @@ from wizard.engine.drill.cluster_model import ClusterModel
 from wizard.handover.installation.guest_changes import LocatedGuest, follow_sold_guests
 from wizard.model.delivery.handover import Guest, Installation
 from wizard.model.delivery.vm_changes import VmChange
-from wizard.model.imported.vm_proposals import open_proposal_obstacles
+from wizard.model.imported.vm_proposals import open_proposal_obstacles, vms_with_unplanned_rules
 from wizard.model.inputs.project import Project
 from wizard.model.inputs.site_settings import default_site_name
 from wizard.model.inputs.stored_inventory import SourceVm, VmObstacle
@@ -113,6 +113,7 @@ def _located_guests(
         for name in obstacle.guests:
             obstacles.setdefault(name, []).append(obstacle.kind)
     undecided = open_proposal_obstacles(project.inventory) if project.inventory else {}
+    with_unplanned_rules = vms_with_unplanned_rules(project)
     names = _UniqueNames(" ({})")
     default_site = default_site_name(project)
 
@@ -124,6 +125,8 @@ def _located_guests(
             if name in known:
                 kinds = source.obstacles
             kinds += undecided.get(name, ())
+            if name in with_unplanned_rules:
+                kinds += ("cluster-rule",)
         guest = Guest(
             id=guest_id,
             name=names.issue(name),

@@ -23,6 +23,7 @@ from wizard.model.inputs.stored_inventory import (
     SourceDatastore,
     SourceHosts,
     VmObstacle,
+    VmRule,
 )
 from wizard.model.parts.servers import Server, Statistic
 from wizard.model.values.text import Language, Text
@@ -84,6 +85,8 @@ class Guest(_FrozenModel):
     file_system_bytes: int | None = None
     """Capacity of the file systems that the guest reports."""
     file_system_used_bytes: int | None = None
+    rules: tuple[VmRule, ...] = ()
+    """The rules of its source cluster that it belongs to."""
     row_name: SkipJsonSchema[str] = Field(default="", exclude=True)
     """The name of its row, in a list whose rows stand for several VMs."""
     list_row: SkipJsonSchema[str] = Field(default="", exclude=True)
@@ -176,7 +179,7 @@ class ImportQuestion(_FrozenModel):
 
 
 class ImportProposal(_FrozenModel):
-    """A proposal about VMs that need not move as they are. It applies only once it is answered."""
+    """A proposal on how some VMs are planned. It applies only once it is answered."""
 
     text: str
     vms: tuple[str, ...]

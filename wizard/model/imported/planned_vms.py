@@ -8,7 +8,15 @@ from statistics import median_low
 from typing import Final, Literal, NamedTuple
 
 from wizard.model.imported.inventory import MAX_PLAUSIBLE_GUEST_BYTES
-from wizard.model.imported.vm_proposals import answer_for_kind, describe_answers, included_vms, plan_of, sql_edition_of
+from wizard.model.imported.vm_proposals import (
+    answer_for_kind,
+    describe_answers,
+    included_vms,
+    plan_of,
+    planned_rules,
+    sql_edition_of,
+)
+from wizard.model.imported.vm_rules import assign_labels
 from wizard.model.inputs.stored_inventory import DiskBasis, Figure, SourceVm, SqlEdition, StoredInventory
 from wizard.model.values.faults import FileFault
 from wizard.model.values.text import Text
@@ -48,6 +56,7 @@ class PlannedVm(NamedTuple):
     disk: int
     disks_only: bool
     sql_edition: SqlEdition
+    apart: str | None
 
 
 class Statement(NamedTuple):
@@ -76,7 +85,9 @@ def plan_vms(inventory: StoredInventory) -> tuple[list[PlannedVm], list[Statemen
     disk = _fill_unknown(vms, [size for size, _ in disks], "disk", inventory, statements)
     disks_only = (plan_of(vm, choices) == "disks-only" for vm in vms)
     editions = (sql_edition_of(vm, choices) for vm in vms)
-    return list(map(PlannedVm, vms, vcpus, memory, disk, disks_only, editions, strict=True)), statements
+    labels = assign_labels(planned_rules(inventory)) if choices.anti_affinity == "keep" else {}
+    apart = (labels.get(vm.name) for vm in vms)
+    return list(map(PlannedVm, vms, vcpus, memory, disk, disks_only, editions, apart, strict=True)), statements
 
 
 def estimates_of(vms: Sequence[PlannedVm]) -> dict[Figure, int]:

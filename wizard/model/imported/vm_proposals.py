@@ -1,12 +1,13 @@
-"""What an import proposes about the VMs that need not move as they are, and what the user has answered."""
+"""What an import proposes about its VMs and their rules, and what the user has answered."""
 
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Final, Literal
 
+from wizard.model.imported.vm_rules import ApartRule, assign_labels, list_apart_rules
 from wizard.model.inputs.project import Project
 from wizard.model.inputs.site_settings import with_site_settings_in_groups
 from wizard.model.inputs.stored_inventory import (
@@ -17,10 +18,10 @@ from wizard.model.inputs.stored_inventory import (
     SqlEdition,
     StoredInventory,
 )
-from wizard.model.labels.names import join_texts, join_with_and
+from wizard.model.labels.names import abbreviate_names, join_texts, join_with_and
 from wizard.model.values.text import Text
 
-Subject = Literal["powered_off", "replicas", "appliances", "backup_servers", "sql_server"]
+Subject = Literal["powered_off", "replicas", "appliances", "backup_servers", "sql_server", "anti_affinity"]
 """The import choice that answers a proposal."""
 
 PLAN_LABELS: Final[Mapping[PoweredOffChoice, Text]] = {
@@ -35,6 +36,7 @@ PROPOSED_ANSWERS: Final[Mapping[Subject, str]] = {
     "appliances": "exclude",
     "backup_servers": "exclude",
     "sql_server": "stated",
+    "anti_affinity": "keep",
 }
 _TITLES: Final[Mapping[Subject, Text]] = {
     "powered_off": Text("{n:powered-off VM|powered-off VMs}"),
@@ -42,6 +44,7 @@ _TITLES: Final[Mapping[Subject, Text]] = {
     "appliances": Text("{n:platform appliance|platform appliances}"),
     "backup_servers": Text("{n:likely backup server|likely backup servers}"),
     "sql_server": Text("{n:likely SQL Server VM|likely SQL Server VMs}"),
+    "anti_affinity": Text("{n:VM|VMs} with anti-affinity rules"),
 }
 _OBSTACLES: Final[Mapping[Subject, OpenProposal]] = {
     "powered_off": "open-powered-off",
@@ -49,6 +52,7 @@ _OBSTACLES: Final[Mapping[Subject, OpenProposal]] = {
     "appliances": "open-appliances",
     "backup_servers": "open-backup-servers",
     "sql_server": "open-sql-server",
+    "anti_affinity": "open-anti-affinity",
 }
 _SUBJECTS_OF_KINDS: Final[Mapping[str | None, Subject]] = {
     "replica": "replicas",
@@ -64,6 +68,7 @@ class VmProposal:
     subject: Subject
     vms: tuple[SourceVm, ...]
     answer: str | None
+    rules: tuple[ApartRule, ...] = ()
 
     @property
     def title(self) -> Text:
@@ -72,6 +77,8 @@ class VmProposal:
     @property
     def followers(self) -> tuple[SourceVm, ...]:
         """The VMs that the answer applies to."""
+        if self.subject == "anti_affinity":
+            return self.vms
         if self.subject == "sql_server":
             return tuple(vm for vm in self.vms if vm.sql_server is None)
         return tuple(vm for vm in self.vms if vm.plan is None and not vm.excluded)
@@ -88,6 +95,8 @@ class VmProposal:
         if self.subject == "powered_off":
             text = Text("Keep only their disks: they would reserve {n:vCPU|vCPUs} and {memory:size} of memory.")
             return text.filled(n=vcpus, memory=memory)
+        if self.subject == "anti_affinity":
+            return _describe_rules(self.rules)
         if self.subject == "replicas":
             return Text("Leave them out: they are copies of other VMs. Does a standby site replace them?")
         if self.subject == "appliances":
@@ -105,6 +114,20 @@ class VmProposal:
             Text("{n} × {what}", n=count, what=name or Text("edition not stated")) for name, count in editions.items()
         )
         return Text("{editions}; {n:vCPU|vCPUs} to license.", editions=join_texts(counts), n=vcpus)
+
+
+def _describe_rules(rules: Sequence[ApartRule]) -> Text:
+    text = Text(
+        "Keep {n:rule|rules}: up to {most:VM|VMs} must run on separate nodes, even after a node fails.",
+        n=len(rules),
+        most=max((len(rule.members) for rule in rules), default=0),
+    )
+    labels = assign_labels(rules)
+    overlapping = [rule.name for rule in rules if not rule.is_met_by(labels)]
+    if not overlapping:
+        return text
+    overlap = Text("A VM follows only its largest rule, so these are not kept in full: {names}.")
+    return join_texts((text, overlap.filled(names=abbreviate_names(overlapping))), " ")
 
 
 def plan_of(vm: SourceVm, choices: ImportChoices) -> PoweredOffChoice:
@@ -137,6 +160,49 @@ def included_vms(inventory: StoredInventory) -> tuple[SourceVm, ...]:
     return tuple(vm for vm in inventory.vms if vm.location not in excluded) if excluded else inventory.vms
 
 
+def planned_rules(inventory: StoredInventory) -> tuple[ApartRule, ...]:
+    """Return the anti-affinity rules with the members that will run. A rule with only one separates nothing."""
+    running = {vm.name for vm in included_vms(inventory) if vm.rules and plan_of(vm, inventory.choices) == "size"}
+    rules = []
+    for rule in list_apart_rules(inventory.vms):
+        members = tuple(name for name in rule.members if name in running)
+        if len(members) > 1:
+            rules.append(rule._replace(members=members))
+    return tuple(rules)
+
+
+def unmet_rules(project: Project) -> list[ApartRule]:
+    """Return the kept rules whose VMs have different labels, because rules overlap or the user has changed one."""
+    if project.inventory is None or project.inventory.choices.anti_affinity != "keep":
+        return []
+    labels = {name: group.apart for group in project.workload.groups for name in group.members[: group.count]}
+    unmet = []
+    for rule in planned_rules(project.inventory):
+        # The inventory learns of a deleted row only when its VMs are grouped again.
+        remaining = rule._replace(members=tuple(name for name in rule.members if name in labels))
+        if len(remaining.members) > 1 and not remaining.is_met_by(labels):
+            unmet.append(remaining)
+    return unmet
+
+
+def describe_unmet_rules(project: Project) -> Text | None:
+    """Name the kept rules that the design does not meet, if there are any."""
+    names = [rule.name for rule in unmet_rules(project)]
+    if not names:
+        return None
+    text = Text(
+        "Anti-affinity rules that are not met: {names}. To meet one, give its VMs the same label under Workload."
+    )
+    return text.filled(names=abbreviate_names(names))
+
+
+def vms_with_unplanned_rules(project: Project) -> set[str]:
+    """Return the VMs with a rule that the installer must create by hand."""
+    vms = project.inventory.vms if project.inventory else ()
+    names = {vm.name for vm in vms for rule in vm.rules if rule.kind != "apart"}
+    return names.union(*(rule.members for rule in unmet_rules(project)))
+
+
 def list_proposals(inventory: StoredInventory) -> list[VmProposal]:
     """Return the proposals that concern at least one VM."""
     choices = inventory.choices
@@ -151,7 +217,14 @@ def list_proposals(inventory: StoredInventory) -> list[VmProposal]:
     answers = {subject: getattr(choices, subject) for subject in vms}
     if choices.powered_off == "size" and not choices.powered_off_confirmed:
         answers["powered_off"] = None
-    return [VmProposal(subject, tuple(affected), answers[subject]) for subject, affected in vms.items() if affected]
+    proposals = [
+        VmProposal(subject, tuple(affected), answers[subject]) for subject, affected in vms.items() if affected
+    ]
+    if rules := planned_rules(inventory):
+        names = {name for rule in rules for name in rule.members}
+        members = tuple(vm for vm in inventory.vms if vm.name in names)
+        proposals.append(VmProposal("anti_affinity", members, choices.anti_affinity, rules))
+    return proposals
 
 
 def open_proposal_obstacles(inventory: StoredInventory) -> dict[str, tuple[OpenProposal, ...]]:
@@ -166,7 +239,7 @@ def open_proposal_obstacles(inventory: StoredInventory) -> dict[str, tuple[OpenP
 
 
 def describe_answers(inventory: StoredInventory) -> Iterator[Text]:
-    """Yield how the replicas, appliances, backup servers and SQL Server VMs are counted."""
+    """Yield how the replicas, appliances, backup servers, SQL Server VMs and anti-affinity rules are counted."""
     plans = {
         None: Text("{vms}: not decided yet, counted like other VMs"),
         "size": Text("{vms}: sized like running VMs, by choice"),
@@ -178,8 +251,15 @@ def describe_answers(inventory: StoredInventory) -> Iterator[Text]:
         "none": Text("{vms}: no licence needed, as specified"),
         "stated": Text("{vms}: licensed with the edition that the inventory states, or else with Standard"),
     }
+    rules = {
+        None: Text("{vms}: not decided yet, so they may share a node"),
+        "keep": Text("{vms}: those with the same label are planned on separate nodes"),
+        "drop": Text("{vms}: they may share a node, by choice"),
+    }
     for proposal in list_proposals(inventory):
-        if proposal.subject != "powered_off" and (count := len(proposal.followers)):
+        if proposal.subject == "anti_affinity":
+            yield rules[proposal.answer].filled(vms=proposal.title)
+        elif proposal.subject != "powered_off" and (count := len(proposal.followers)):
             chosen = Text("{vms}: licensed with {edition}", edition=EDITION_NAMES.get(proposal.answer or "", ""))
             text = (licences if proposal.subject == "sql_server" else plans).get(proposal.answer, chosen)
             yield text.filled(vms=_TITLES[proposal.subject].filled(n=count))

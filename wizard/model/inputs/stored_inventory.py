@@ -29,15 +29,26 @@ Figure = Literal["vcpus", "memory", "disk"]
 MarkedField = Literal["name", "count", "vcpus", "memory", "disk"]
 Power = Literal["on", "off", "suspended"]
 Firmware = Literal["bios", "uefi"]
-OpenProposal = Literal["open-replicas", "open-appliances", "open-backup-servers", "open-powered-off", "open-sql-server"]
+RuleKind = Literal["apart", "together", "other"]
+OpenProposal = Literal[
+    "open-replicas",
+    "open-appliances",
+    "open-backup-servers",
+    "open-powered-off",
+    "open-sql-server",
+    "open-anti-affinity",
+]
 VmObstacle = (
-    ObstacleKind | Literal["vsan", "fault-tolerance", "independent-disk", "secure-boot", "untested-host"] | OpenProposal
+    ObstacleKind
+    | Literal["vsan", "fault-tolerance", "independent-disk", "secure-boot", "untested-host", "cluster-rule"]
+    | OpenProposal
 )
 """An obstacle to migrating a VM. The offer names those of ``ObstacleKind``; the hand-over's VM list names all."""
 
 POWER_LABELS: Final = {"on": Text("running"), "off": Text("powered off"), "suspended": Text("suspended")}
 _STORED_SITE_QUESTION: Final = " are planned together in one cluster"
 """Frozen: the end of the note about sites in projects whose notes have no key."""
+MAX_RULES_PER_VM: Final = 100
 NAMES_PLACEHOLDER: Final = "[…]"
 _PLACEHOLDER: Final = re.compile(r"\[(?:…|\d+)\]")
 
@@ -59,6 +70,15 @@ class _Located(InputModel):
     def location(self) -> Location:
         """The source site and cluster."""
         return Location(self.site, self.cluster)
+
+
+class VmRule(InputModel):
+    """A rule of the source cluster that a VM belongs to."""
+
+    kind: RuleKind
+    """Whether the rule keeps its VMs apart or together. Only ``apart`` can be planned."""
+    name: Name
+    """Name in the source cluster. No customer file contains it."""
 
 
 class SourceVm(_Located):
@@ -120,6 +140,8 @@ class SourceVm(_Located):
     """Name of its row in a list with a number of VMs. Its group has this name, also in customer files."""
     list_row: Count | None = Field(default=None, exclude_if=not_)
     """A number that the VMs of one row of a hand-kept list share. They form a group of their own."""
+    rules: Annotated[tuple[VmRule, ...], Field(max_length=MAX_RULES_PER_VM)] = Field(default=(), exclude_if=not_)
+    """The rules of its source cluster that it belongs to."""
 
     def lacks(self, figure: Figure) -> bool:
         """Return whether a figure must be estimated."""
@@ -191,6 +213,8 @@ class ImportChoices(InputModel):
     """The same choice for the servers that hold today's backups. While it is open, they count like other VMs."""
     sql_server: Literal["stated", "standard", "enterprise", "none"] | None = None
     """The licence of likely SQL Server VMs; ``stated`` is the annotated edition, else Standard. Default: none yet."""
+    anti_affinity: Literal["keep", "drop"] | None = Field(default=None, exclude_if=not_)
+    """Whether the imported anti-affinity rules become labels of the VM groups. While it is open, they do not."""
     sites: SiteChoice | None = None
     """Whether all VMs run at one site, or each source site (with only one, each cluster) gets its own. Default: one."""
     targets: Annotated[tuple[TargetChoice, ...], Field(max_length=10_000)] = Field(default=(), exclude_if=not_)

@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from wizard.model.imported.vm_proposals import list_proposals
+from wizard.model.imported.vm_proposals import describe_unmet_rules, list_proposals
+from wizard.model.inputs.project import Project
 from wizard.model.results.findings import assumes_no_drives
 from wizard.model.sales.offer import Offer, Remark
 from wizard.model.values.text import Text
@@ -54,9 +55,16 @@ def check_open_questions(offer: Offer) -> Iterator[Remark]:
     if case is not None and case.saving < 0 and offer.mode != "tender":
         text = Text("The offer’s business case shows that moving costs {net:estimate} {currency} more than staying.")
         yield Remark("note", text.filled(net=-case.saving, currency=offer.currency))
-    if project.inventory is None or offer.is_renewal_only:
+    if not offer.is_renewal_only:
+        yield from _check_proposals(project)
+
+
+def _check_proposals(project: Project) -> Iterator[Remark]:
+    if project.inventory is None:
         return
     for proposal in list_proposals(project.inventory):
         if proposal.is_open:
             question = Text("Open question: {vms}. {why}", vms=proposal.title, why=proposal.reason)
             yield Remark("note", question, kind="open-proposal")
+    if unmet := describe_unmet_rules(project):
+        yield Remark("note", unmet)

@@ -16,6 +16,7 @@ from wizard.choices.current_setup.choices import (
     with_sql_edition,
 )
 from wizard.choices.current_setup.plan import with_open_proposals_accepted
+from wizard.choices.current_setup.prices import describe_rule_price
 from wizard.inventory.regrouping import with_choices
 from wizard.model.imported.vm_proposals import (
     EDITION_NAMES,
@@ -24,9 +25,11 @@ from wizard.model.imported.vm_proposals import (
     Subject,
     VmProposal,
     describe_planned_vms,
+    describe_unmet_rules,
     open_proposal_count,
 )
 from wizard.model.inputs.licence_moves import licence_move
+from wizard.model.results.change_pricing import PricedChange
 from wizard.model.values.text import Text
 from wizard.ui.current_setup.controls import CHOOSE, AnswerList, DecisionCard
 from wizard.ui.inventory.regroup import apply_regrouping
@@ -39,9 +42,11 @@ from wizard.ui.widgets.base import (
     create_label,
     create_separator,
     set_checked_silently,
+    set_style_property,
 )
 
 _LICENCE_LABELS: Final = {"owned": Text("Licences owned"), "buy": Text("Buy licences"), "none": Text("None needed")}
+_RULE_LABELS: Final = {"keep": Text("Keep the rules"), "drop": Text("Drop the rules")}
 
 
 class ProposalRow(QWidget):
@@ -58,12 +63,12 @@ class ProposalRow(QWidget):
         self._reason.setIndent(5)
         self.answers = AnswerList(f"answer-{subject}", labels, prompt)
         self.answers.activated.connect(self._on_activated)
-        texts = QVBoxLayout()
-        texts.setSpacing(0)
-        texts.addWidget(self.count, 0, Qt.AlignmentFlag.AlignLeft)
-        texts.addWidget(self._reason)
+        self._texts = QVBoxLayout()
+        self._texts.setSpacing(0)
+        self._texts.addWidget(self.count, 0, Qt.AlignmentFlag.AlignLeft)
+        self._texts.addWidget(self._reason)
         self._row = QHBoxLayout()
-        self._row.addLayout(texts, 1)
+        self._row.addLayout(self._texts, 1)
         self._row.addWidget(self.answers)
         column = QVBoxLayout(self)
         column.setContentsMargins(0, 0, 0, 2)
@@ -134,6 +139,29 @@ class SqlServerRow(ProposalRow):
             apply_regrouping(self._session, change, self.proposal.title)
 
 
+class AntiAffinityRow(ProposalRow):
+    """Shows what the other answer would cost, and the rules that the labels do not meet."""
+
+    def __init__(self, session: Session) -> None:
+        super().__init__(session, "anti_affinity", _RULE_LABELS)
+        self.price = create_label("", "caption", wrap=True)
+        self.unmet = create_label("", "caption", wrap=True)
+        set_style_property(self.unmet, "level", "warning")
+        for label in (self.price, self.unmet):
+            label.setIndent(5)
+            self._texts.addWidget(label)
+
+    def show_proposal(self, proposal: VmProposal) -> None:
+        """Show the unmet rules as well."""
+        super().show_proposal(proposal)
+        self.unmet.setText(localise(describe_unmet_rules(self._session.project)))
+        self.unmet.setVisible(bool(self.unmet.text()))
+
+    def show_price(self, change: PricedChange | None) -> None:
+        """Show the price of the other answer. Until it is known, the line stays empty, so that nothing jumps."""
+        self.price.setText("" if change is None else localise(describe_rule_price(change)))
+
+
 class MovesCard(DecisionCard):
     """Shown if the import has something to propose. The page places ``vms``, which the counts unfold."""
 
@@ -145,9 +173,10 @@ class MovesCard(DecisionCard):
         self.accept_button.clicked.connect(self._on_accept)
         self.header.addWidget(self.accept_button)
         plans = {str(plan): label for plan, label in PLAN_LABELS.items()}
+        self.rules = AntiAffinityRow(session)
+        special: dict[Subject, ProposalRow] = {"sql_server": SqlServerRow(session), "anti_affinity": self.rules}
         self.rows = {
-            subject: SqlServerRow(session) if subject == "sql_server" else ProposalRow(session, subject, plans)
-            for subject in PROPOSED_ANSWERS
+            subject: special.get(subject) or ProposalRow(session, subject, plans) for subject in PROPOSED_ANSWERS
         }
         for row in self.rows.values():
             row.count.toggled.connect(self._on_count_toggled)

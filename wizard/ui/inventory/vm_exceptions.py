@@ -95,5 +95,10 @@ class VmExceptions(QWidget):
         group = None if row.row is None else self._project.workload.groups[row.row]
         if group is None or group.disks_only:
             return localise(PLAN_LABELS["disks-only" if group else "exclude"])
-        plan = localise(PLAN_LABELS["size"])
-        return f"{plan} · {software_label(group.software)}" if group.software else plan
+        parts = [localise(PLAN_LABELS["size"])]
+        if group.apart:
+            parts.append(group.apart)
+        parts += (rule.name for rule in row.vm.rules if rule.kind == "apart")
+        if group.software:
+            parts.append(software_label(group.software))
+        return " · ".join(parts)

@@ -250,6 +250,7 @@ class TodayPage(Page):
         prices = self.pricer.prices if self.pricer.is_current else TodayPrices()
         self.ways.show_prices(prices)
         self.bases.show_prices(prices)
+        self.moves.rules.show_price(prices.rules)
         self.switches.show_prices(prices)
 
     def _prices(self, pricer: ChangePricer) -> Iterator[TodayPrices]:

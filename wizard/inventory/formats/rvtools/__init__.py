@@ -12,6 +12,7 @@ from dataclasses import replace
 from typing import Any
 
 from wizard.inventory.formats.rvtools import checks, hosts, licences, migration, rows, storage
+from wizard.inventory.formats.rvtools.cluster_rules import add_cluster_rules
 from wizard.inventory.formats.rvtools.columns import (
     convert_to_mib,
     detect_vinfo_columns,
@@ -175,6 +176,7 @@ def read_source(source: ImportSource) -> InventoryPart:
     note_vm_count(source.tables["vinfo"], len(sized), audit)
     found_hosts = _read_other_sheets(sheets, records, sized, audit)
     _add_notes_and_loads(columns, records, audit)
+    add_cluster_rules(vinfo, sized, audit)
     datastores = read_datastores(sheets["vdatastore"], audit) if "vdatastore" in sheets else ()
     contract = licences.read_contract(sheets["vlicense"], audit) if "vlicense" in sheets else None
     checks.check_plausibility(sized, audit)
@@ -340,6 +342,7 @@ def _build_guest(record: VmRecord, digest: str) -> ImportedGuest:
         host=short_host_name(record.host) or None,
         obstacles=tuple(sorted(record.obstacles)) if record.obstacles else (),
         description=record.description,
+        rules=record.rules,
         **_utilisation_fields(record),
     )
     return ImportedGuest(guest, record.row, record.excluded, record.used, identity, record.vcenter)

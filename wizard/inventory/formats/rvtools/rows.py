@@ -13,7 +13,7 @@ from wizard.inventory.reading.columns.detected_columns import parse_firmware
 from wizard.inventory.reading.guests import MAX_VCPUS, is_vcls, network_names, parse_power_state
 from wizard.inventory.reading.merging import ExclusionReason, ImportAudit
 from wizard.inventory.reading.utilisation import SNAPSHOT, Measurement
-from wizard.model.inputs.stored_inventory import Firmware, VmObstacle
+from wizard.model.inputs.stored_inventory import Firmware, VmObstacle, VmRule
 from wizard.model.values.text import Text
 from wizard.model.values.units import MIB
 from wizard.tables.columns.byte_sizes import MAX_BYTES
@@ -49,6 +49,8 @@ VINFO = GUEST_KEY_COLUMNS | {
     "disks": ("disks", "numvirtualdisks"),
     "pool": ("resourcepool",),
     "folder": ("folder",),
+    "rule_kinds": ("clusterrules", "clusterrule"),
+    "rule_names": ("clusterrulenames", "clusterrulename"),
     "os": (
         "osaccordingtothevmwaretools",
         "osaccordingtovmwaretools",
@@ -118,6 +120,7 @@ class VmRecord:
     measurement: Measurement = SNAPSHOT
     rates: dict[str, Number] = field(default_factory=dict)
     description: str = ""
+    rules: tuple[VmRule, ...] = ()
 
 
 def mib_to_bytes(value: Number | None) -> int | None:
