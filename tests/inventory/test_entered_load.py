@@ -16,6 +16,7 @@ from wizard.inventory.regrouping import with_choices
 from wizard.inventory.updating import update_from_import
 from wizard.model.imported.host_loads import measured_use_of
 from wizard.model.inputs.stored_inventory import Location
+from wizard.model.labels.field_table import FIELDS
 from wizard.model.values.text import ENGLISH
 from wizard.persistence.projects import plain_project, project_from_plain
 
@@ -116,3 +117,50 @@ def test_every_change_of_the_load_changes_the_demand_or_is_said_to_be_unused(own
         if "cpu_percent" in change and load_inputs(changed) != load_inputs(project):
             assert remark not in remarks, change
         project = changed
+
+
+@pytest.mark.parametrize(("edit", "busy"), [({"name": "Corrected"}, 77), ({"cores": 48}, 22)])
+def test_a_corrected_row_still_sizes_its_vms_or_says_that_it_does_not(edit, busy):
+    project = api.change_project(as_used(estate()), {f"existing.servers.0.{key}": value for key, value in edit.items()})
+    changed = typed(project, cpu_percent=60)
+    remarks = " ".join(map(str, describe_server_load(changed, changed.existing.servers[0])))
+    assert (load_inputs(changed)[0], "CPU load is not used" in remarks) == (busy, busy == 22)
+
+
+_ROW = "workload.groups.0."
+_HOSTS = "existing.servers.0."
+CHANGES = {
+    "workload.vcpus_per_core": 2,
+    "workload.growth_percent_per_year": 10,
+    "workload.data_growth_percent_per_year": 10,
+    "workload.years": 5,
+    "workload.reserve_percent": 50,
+    "workload.size_by": "allocated",
+    f"{_ROW}count": 50,
+    f"{_ROW}vcpus": 16,
+    f"{_ROW}memory": "64 GiB",
+    f"{_ROW}disk": "140 GiB",
+    f"{_ROW}disk_used": "10 GiB",
+    f"{_ROW}iops": 5000,
+    f"{_ROW}vcpus_per_core": 1,
+    f"{_HOSTS}count": 8,
+    f"{_HOSTS}cores": 64,
+    f"{_HOSTS}memory": "128 GiB",
+    f"{_HOSTS}cpu": "Xeon E5-2620 v3",
+    f"{_HOSTS}load.cpu_percent": 60,
+}
+
+
+@pytest.mark.slow
+def test_a_changed_field_changes_the_demand_or_the_verdict_or_says_that_it_is_not_used():
+    def outcome(project):
+        assessment = SIZER.size(project, DAY)
+        return assessment.demand, assessment.existing.lasting
+
+    project = api.change_project(as_used(estate()), {"workload.growth_percent_per_year": 5})
+    before = outcome(project)
+    without_effect = [
+        path for path, value in CHANGES.items() if outcome(api.change_project(project, {path: value})) == before
+    ]
+    assert without_effect == ["workload.vcpus_per_core"]
+    assert "Not used" in str(FIELDS["workload.vcpus_per_core"].hint)

@@ -8,6 +8,7 @@ from fractions import Fraction
 from wizard.inventory.locations import planned_servers
 from wizard.inventory.regrouping import planned_places, with_inventory
 from wizard.inventory.vm_load import vms_with_host_load
+from wizard.model.imported.host_loads import imported_model_of
 from wizard.model.imported.measured import host_cpu_load, round_up_hundredths
 from wizard.model.inputs.answers import with_answer
 from wizard.model.inputs.project import Project
@@ -72,9 +73,10 @@ def _hosts_in_row(project: Project, row: Server) -> Collection[int]:
     """Return the numbers of the imported hosts that a row of the existing servers stands for."""
     inventory = project.inventory or StoredInventory()
     places = planned_places(project)
+    model = imported_model_of(project, row)
     alike: dict[int, Server] = {}
     for number, hosts in enumerate(inventory.hosts):
-        if server_model(hosts.server) == server_model(row):
+        if server_model(hosts.server) == model:
             for planned in planned_servers(inventory.model_copy(update={"hosts": (hosts,)}), places):
                 alike[number] = planned
     if sum(server_model(server) == server_model(row) for server in project.existing.servers) == 1:

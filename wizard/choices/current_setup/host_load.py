@@ -4,8 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
 
-from wizard.model.imported.host_loads import hosts_with_unused_load
+from wizard.model.imported.host_loads import PEAK_STATISTICS, hosts_with_unused_load
 from wizard.model.inputs.project import Project
+from wizard.model.inputs.stored_inventory import Location
 from wizard.model.parts.servers import HostLoad, Server
 from wizard.model.values.text import Language, Text
 from wizard.persistence import project_changes
@@ -41,13 +42,15 @@ def change_project(project: Project, changes: Mapping[str, object]) -> Project:
     return with_loads_followed(project, changed, language(changed.customer.language))
 
 
-def describe_unused_load(project: Project, load: HostLoad | None, servers: Sequence[Server]) -> Iterator[Text]:
+def describe_unused_load(
+    project: Project, load: HostLoad | None, servers: Sequence[Server], source: Location | None = None
+) -> Iterator[Text]:
     """Yield a sentence for each part of some hosts' load that does not size their VMs."""
     if load is None:
         return
     if load.cpu_percent is not None and project.workload.groups:
         unused = hosts_with_unused_load(project)
-        if servers and all(server in unused for server in servers):
+        if (servers and all(server in unused for server in servers)) or _has_own_peaks(project, source):
             yield Text("This CPU load is not used, because the VMs have measurements of their own.")
         elif project.workload.size_by == "allocated":
             yield Text("The VMs are sized as allocated, so this CPU load counts only if it needs more cores.")
@@ -55,6 +58,13 @@ def describe_unused_load(project: Project, load: HostLoad | None, servers: Seque
         yield Text("The days are not used for a single sample.")
     if load.statistic != "snapshot" and load.days == 0:
         yield Text("With 0 days, the load counts as a single sample.")
+
+
+def _has_own_peaks(project: Project, source: Location | None) -> bool:
+    """Return whether the VMs of a source cluster are sized by their own peaks."""
+    vms = project.inventory.vms if project.inventory and source else ()
+    usages = [vm.measured for vm in vms if vm.location == source and vm.measured and vm.measured.statistic]
+    return bool(usages) and all(usage.statistic in PEAK_STATISTICS and not usage.from_hosts for usage in usages)
 
 
 def describe_server_load(project: Project, server: Server) -> Iterator[Text]:

@@ -194,4 +194,6 @@ def describe_export_time(project: Project) -> Text | None:
     if moment is None or not any(load.statistic == "snapshot" for load in loads):
         return None
     text = Text("The load is one sample, taken on {weekday}, {day}, at {time}.")
+    if any(load.statistic != "snapshot" for load in loads):
+        text = Text("A part of the load is one sample, taken on {weekday}, {day}, at {time}.")
     return text.filled(weekday=_WEEKDAYS[moment.weekday()], day=moment.date(), time=f"{moment:%H:%M}")

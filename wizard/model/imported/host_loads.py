@@ -19,7 +19,7 @@ from wizard.model.imported.measured import (
 from wizard.model.inputs.project import Project
 from wizard.model.inputs.site_settings import branch_count, default_site_name, with_site_settings_in_groups
 from wizard.model.inputs.workload import GuestGroup, Measured
-from wizard.model.parts.servers import Server, Statistic
+from wizard.model.parts.servers import Server, Statistic, server_model
 from wizard.model.values.rulebook import Rulebook
 from wizard.model.values.units import percent_to_share
 
@@ -155,17 +155,29 @@ def _imported_statistics(project: Project) -> set[Statistic]:
     return {server.load.statistic for server in servers if server.load}
 
 
+def imported_model_of(project: Project, row: Server) -> tuple[object, ...] | None:
+    """Return the imported model that a row of the existing servers stands for, even with another name or memory."""
+    imported = (
+        {server_model(hosts.server): hosts.server for hosts in project.inventory.hosts} if project.inventory else {}
+    )
+    if server_model(row) in imported:
+        return server_model(row)
+    listed = set(map(server_model, project.existing.servers))
+    edited = [model for model, server in imported.items() if model not in listed and server.cores == row.cores]
+    return edited[0] if len(edited) == 1 else None
+
+
 def hosts_with_unused_load(project: Project) -> list[Server]:
     """Return the hosts whose load sizes nothing, because the VMs of their site have measurements of their usage."""
     project = with_site_settings_in_groups(project)
-    follows_import = project.inventory is not None and bool(project.inventory.vms and project.inventory.hosts)
+    has_vms = project.inventory is not None and bool(project.inventory.vms)
     unused = []
     for site in _site_loads(project):
         measured = [group.measured for group in site.groups if group.measured]
         # Projects that were stored without ``from_hosts`` have it only after the next change of the load.
         may_follow = any(usage.from_hosts or usage.statistic not in PEAK_STATISTICS for usage in measured)
-        if not (follows_import and may_follow) and _divide_entered_load(project, site) is None:
-            unused += site.hosts
+        if _divide_entered_load(project, site) is None:
+            unused += (host for host in site.hosts if not (has_vms and may_follow and imported_model_of(project, host)))
     return unused
 
 

@@ -94,5 +94,7 @@ class LoadEditor(QFrame):
             title = tr("CPU load of {cluster}", cluster=source_label(self.source))
         self._title.setText(title)
         self._fields.refresh()
-        remarks = describe_unused_load(project, cluster_load(project, self.source), project.existing.servers)
+        remarks = describe_unused_load(
+            project, cluster_load(project, self.source), project.existing.servers, self.source
+        )
         show_text(self.remark, localise(join_texts(remarks, " ")))

@@ -35,6 +35,7 @@ _YEARS_BACK: Final = 20
 _COUNT_COLUMNS: Final = (1, 2)
 _LOAD_COLUMNS: Final = (3, 4)
 _LOAD_INDENT: Final = 16
+_LINK_PADDING: Final = 14
 _MIN_NAME_WIDTH: Final = 90
 _HEADINGS: Final = (
     Text("Cluster"),
@@ -95,7 +96,7 @@ class _LoadCell(QWidget):
         super().__init__()
         self._bar = LoadBar(marks_limit=False)
         self._percent = percent
-        self._percent.setMinimumWidth(self._percent.sizeHint().width())
+        self._percent.setFixedWidth(self.fontMetrics().horizontalAdvance("100 %") + _LINK_PADDING)
         row = QHBoxLayout(self)
         row.setContentsMargins(_LOAD_INDENT, 0, 0, 0)
         row.addWidget(self._bar, 1)
@@ -121,11 +122,11 @@ class _ClusterRow:
         self.year = PurchaseYear(session, location)
         self.hosts = create_label("", "amount")
         self.vms = create_label("", "amount")
-        self.cpu_link = create_button("100 %", "link", name="cpu-load")
+        self.cpu_link = create_button("", "link", name="cpu-load")
         self.cpu_link.setAccessibleName(f"{name}: {tr('Enter the CPU load')}")
         self.cpu_link.setToolTip(tr("Enter the CPU load"))
         self.cpu_link.clicked.connect(lambda: edit_load(location))
-        self.loads = (_LoadCell(self.cpu_link), _LoadCell(create_label("100 %", "amount")))
+        self.loads = (_LoadCell(self.cpu_link), _LoadCell(create_label("", "amount")))
         self.help = HelpButton()
         self.help.setAccessibleName(f"{name}: {tr('Why this target?')}")
         self.help.clicked.connect(self._explain)
