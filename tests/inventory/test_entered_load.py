@@ -119,12 +119,12 @@ def test_every_change_of_the_load_changes_the_demand_or_is_said_to_be_unused(own
         project = changed
 
 
-@pytest.mark.parametrize(("edit", "busy"), [({"name": "Corrected"}, 77), ({"cores": 48}, 22)])
-def test_a_corrected_row_still_sizes_its_vms_or_says_that_it_does_not(edit, busy):
+@pytest.mark.parametrize(("edit", "busy"), [({"name": "Corrected"}, 77), ({"cores": 48}, 115)])
+def test_a_corrected_row_still_sizes_its_vms(edit, busy):
     project = api.change_project(as_used(estate()), {f"existing.servers.0.{key}": value for key, value in edit.items()})
     changed = typed(project, cpu_percent=60)
-    remarks = " ".join(map(str, describe_server_load(changed, changed.existing.servers[0])))
-    assert (load_inputs(changed)[0], "CPU load is not used" in remarks) == (busy, busy == 22)
+    assert load_inputs(changed)[0] == busy
+    assert not any("CPU load" in str(text) for text in describe_server_load(changed, changed.existing.servers[0]))
 
 
 _ROW = "workload.groups.0."
@@ -157,7 +157,7 @@ def test_a_changed_field_changes_the_demand_or_the_verdict_or_says_that_it_is_no
         assessment = SIZER.size(project, DAY)
         return assessment.demand, assessment.existing.lasting
 
-    project = api.change_project(as_used(estate()), {"workload.growth_percent_per_year": 5})
+    project = api.change_project(as_used(estate(hosts(40))), {"workload.growth_percent_per_year": 5})
     before = outcome(project)
     without_effect = [
         path for path, value in CHANGES.items() if outcome(api.change_project(project, {path: value})) == before

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Mapping, Sequence
 from fractions import Fraction
 
 from wizard.inventory.locations import planned_servers
@@ -12,7 +12,7 @@ from wizard.model.imported.host_loads import imported_model_of
 from wizard.model.imported.measured import host_cpu_load, round_up_hundredths
 from wizard.model.inputs.answers import with_answer
 from wizard.model.inputs.project import Project
-from wizard.model.inputs.stored_inventory import Location, StoredInventory
+from wizard.model.inputs.stored_inventory import Location, SourceHosts, StoredInventory
 from wizard.model.parts.servers import HostLoad, Server, server_model
 from wizard.model.values.text import Language
 from wizard.project.answers import validated_copy
@@ -38,7 +38,7 @@ def with_cluster_load(project: Project, source: Location | None, language: Langu
     inventory = project.inventory or StoredInventory()
     if numbers := _hosts_of(inventory, source):
         loads = {number: _changed(inventory.hosts[number].server.load, fields) for number in numbers}
-        return _with_loads(project, loads, language)
+        return _with_loads(project, project, loads, language)
     servers = tuple(validated_copy(server, load=_changed(server.load, fields)) for server in project.existing.servers)
     return with_answer(project, "existing.servers", servers)
 
@@ -55,17 +55,20 @@ def _changed(load: HostLoad | None, fields: Mapping[str, object]) -> HostLoad:
 
 
 def with_edited_loads_followed(before: Project, edited: Project, language: Language) -> Project:
-    """Return an edited project whose imported VMs follow a load that was changed in a row of the existing servers."""
+    """Return an edited project whose imported VMs follow the load and the processors of the existing servers."""
     inventory = edited.inventory
     if inventory is None or before.inventory is None or not inventory.vms or inventory.hosts != before.inventory.hosts:
         return edited
-    loads: dict[int, HostLoad | None] = {}
-    for old, new in zip(before.existing.servers, edited.existing.servers, strict=False):
-        if old.load != new.load and server_model(old) == server_model(new):
-            loads |= dict.fromkeys(_hosts_in_row(before, old), new.load)
-    if not loads or len(before.existing.servers) != len(edited.existing.servers):
+    if len(before.existing.servers) != len(edited.existing.servers):
         return edited
-    followed = _with_loads(edited, loads, language)
+    pairs = list(zip(before.existing.servers, edited.existing.servers, strict=True))
+    if all((old.load, old.cpu, old.cores) == (new.load, new.cpu, new.cores) for old, new in pairs):
+        return edited
+    loads: dict[int, HostLoad | None] = {}
+    for old, new in pairs:
+        if old.load != new.load:
+            loads |= dict.fromkeys(_hosts_in_row(before, old), new.load)
+    followed = _with_loads(before, edited, loads, language)
     return followed.model_copy(update={"existing": edited.existing})
 
 
@@ -87,10 +90,24 @@ def _hosts_in_row(project: Project, row: Server) -> Collection[int]:
     return alike.keys()
 
 
-def _with_loads(project: Project, loads: Mapping[int, HostLoad | None], language: Language) -> Project:
+def _with_loads(before: Project, project: Project, loads: Mapping[int, HostLoad | None], language: Language) -> Project:
     inventory = project.inventory or StoredInventory()
     hosts = list(inventory.hosts)
     for number, load in loads.items():
-        hosts[number] = validated_copy(hosts[number], server=validated_copy(hosts[number].server, load=load))
-    vms = vms_with_host_load(inventory.vms, inventory.hosts, hosts)
+        hosts[number] = _with_server_fields(hosts[number], load=load)
+    vms = vms_with_host_load(inventory.vms, _as_corrected(before, inventory.hosts), _as_corrected(project, hosts))
     return with_inventory(project, inventory.model_copy(update={"hosts": tuple(hosts), "vms": vms}), language)
+
+
+def _as_corrected(project: Project, hosts: Sequence[SourceHosts]) -> list[SourceHosts]:
+    """Return the imported hosts with the processors that the user has entered for them."""
+    corrected = list(hosts)
+    for row in project.existing.servers:
+        if imported_model_of(project, row) not in (None, server_model(row)):
+            for number in _hosts_in_row(project, row):
+                corrected[number] = _with_server_fields(hosts[number], cpu=row.cpu, cores=row.cores)
+    return corrected
+
+
+def _with_server_fields(hosts: SourceHosts, **fields: object) -> SourceHosts:
+    return hosts.model_copy(update={"server": hosts.server.model_copy(update=fields)})

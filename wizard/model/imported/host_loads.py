@@ -156,22 +156,21 @@ def _imported_statistics(project: Project) -> set[Statistic]:
 
 
 def imported_model_of(project: Project, row: Server) -> tuple[object, ...] | None:
-    """Return the imported model that a row of the existing servers stands for, even with another name or memory."""
-    imported = (
-        {server_model(hosts.server): hosts.server for hosts in project.inventory.hosts} if project.inventory else {}
-    )
+    """Return the imported model that a row of the existing servers stands for, even if the user has corrected it."""
+    imported = {server_model(hosts.server) for hosts in project.inventory.hosts} if project.inventory else set()
     if server_model(row) in imported:
         return server_model(row)
     listed = set(map(server_model, project.existing.servers))
-    edited = [model for model, server in imported.items() if model not in listed and server.cores == row.cores]
-    return edited[0] if len(edited) == 1 else None
+    missing = imported - listed
+    is_only_correction = len(missing) == len(listed - imported) == 1
+    return missing.pop() if is_only_correction else None
 
 
 def hosts_with_unused_load(project: Project) -> list[Server]:
     """Return the hosts whose load sizes nothing, because the VMs of their site have measurements of their usage."""
     project = with_site_settings_in_groups(project)
     has_vms = project.inventory is not None and bool(project.inventory.vms)
-    unused = []
+    unused: list[Server] = []
     for site in _site_loads(project):
         measured = [group.measured for group in site.groups if group.measured]
         # Projects that were stored without ``from_hosts`` have it only after the next change of the load.
