@@ -11,6 +11,7 @@ from tests.support.estates import estate_of_clusters, hosts, inventory_of, vm
 from tests.support.inventory.imported_projects import draft_project
 from wizard import api
 from wizard.choices.current_setup.host_load import describe_server_load
+from wizard.cli import main
 from wizard.inventory.entered_load import cluster_load, with_cluster_load
 from wizard.inventory.regrouping import with_choices
 from wizard.inventory.updating import update_from_import
@@ -164,3 +165,15 @@ def test_a_changed_field_changes_the_demand_or_the_verdict_or_says_that_it_is_no
     ]
     assert without_effect == ["workload.vcpus_per_core"]
     assert "Not used" in str(FIELDS["workload.vcpus_per_core"].hint)
+
+
+def test_the_terminal_asks_for_the_period_of_percentiles(tmp_path, capsys):
+    path = tmp_path / "vms.csv"
+    path.write_text(
+        "Name,vCPU,RAM GB,Disk GB,CPU usage 95th percentile %\nweb,4,8,50,20\ndb,8,32,90,40\n", encoding="utf-8"
+    )
+    assert main(["import", str(path)]) == 0
+    assert "--measured-days" in capsys.readouterr().out
+    assert main(["import", str(path), "--measured-days", "30", "--out", str(tmp_path / "deal.rackwright")]) == 0
+    assert "--measured-days" not in capsys.readouterr().out
+    assert measured_use_of(api.read_project(tmp_path / "deal.rackwright")).days == 30

@@ -251,7 +251,7 @@ AUDIT_CASES: list[tuple[str, str, Any, Any]] = [
     ),
     (
         "warning",
-        "rows matching no VM or several VMs in vInfo, not counted: 1; rows 3",
+        "rows matching no VM or several VMs in vInfo, not counted: 1 (1 GiB); rows 3",
         lambda: import_with_disk(VM="nobody"),
         import_with_disk,
     ),

@@ -120,7 +120,7 @@ def _check_usage_sizing(context: Context) -> Iterator[Finding]:
         # A binding offer cannot ask its reader to measure for longer than it is valid.
         days = context.rules("measured.days")
         text = Text("To see the peaks, measure the VMs for {least:day|days} before the customer orders.", least=days)
-        if any(map(lacks_period, context.answers.groups)):
+        if any(lacks_period(group.measured) for group in context.answers.groups):
             text = Text("The period of the measured peaks is not stated. Enter the days under Current setup.")
         yield replace(context.finding(Level.ADVICE, "measured.days/longer", text), seller_only=True)
 

@@ -97,14 +97,13 @@ def groups_with_host_load(project: Project, rules: Rulebook | None) -> tuple[Gue
     return groups if days is None else tuple(_with_period(group, days) for group in groups)
 
 
-def lacks_period(group: GuestGroup) -> bool:
-    """Return whether a group has a percentile or a peak of its own, but not the period that it is of."""
-    measured = group.measured
+def lacks_period(measured: Measured | None) -> bool:
+    """Return whether a load is a percentile or a peak, but its period is not known."""
     return measured is not None and measured.statistic in PEAK_STATISTICS and measured.days is None
 
 
 def _with_period(group: GuestGroup, days: int) -> GuestGroup:
-    if group.measured is None or not lacks_period(group):
+    if group.measured is None or not lacks_period(group.measured):
         return group
     return group.model_copy(update={"measured": group.measured.model_copy(update={"days": days})})
 

@@ -205,7 +205,8 @@ class SizingBases(DecisionCard):
         for widget in (self._columns, self.settings, self.settings.button):
             widget.setVisible(bool(self._options))
         workload = project.workload
-        self.period.setVisible(workload.measured_days is not None or any(map(lacks_period, workload.groups)))
+        is_period_open = any(lacks_period(group.measured) for group in workload.groups)
+        self.period.setVisible(is_period_open or workload.measured_days is not None)
         self.period.refresh()
         self.storage.refresh()
         self.settings.refresh()

@@ -54,7 +54,7 @@ def add_disks(sheet: FieldSheet, records: list[VmRecord], audit: ImportAudit) ->
         record = index.find_record(sheet, row)
         capacity = mib_to_bytes(sheet.number(row, "capacity"))
         if record is None:
-            tally.count_row("stranger", row)
+            tally.count_row("stranger", row, capacity or 0)
         elif capacity is None:
             tally.count_row("unknown", row)
         elif record.excluded is not None:
@@ -83,7 +83,7 @@ _DISK_NOTES = {
     ),
     "left_out": Text("disks in excluded rows: {count} ({amount:size}); templates must also be migrated"),
     "unknown": Text("disks without a readable capacity, not counted: {count}"),
-    "stranger": Text("rows matching no VM or several VMs in vInfo, not counted: {count}"),
+    "stranger": Text("rows matching no VM or several VMs in vInfo, not counted: {count} ({amount:size})"),
 }
 _DISK_LEVELS: dict[str, AuditLevel] = {"virtual": "info", "independent": "info", "left_out": "info"}
 
