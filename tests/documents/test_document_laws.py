@@ -209,7 +209,7 @@ def forget_the_backups_rates(monkeypatch):
 
 
 def forget_sql_server(monkeypatch):
-    monkeypatch.setattr(licence_notes, "SQL_NOT_COUNTED", None)
+    monkeypatch.setattr(licence_notes, "describe_unpriced_sql", lambda design: None)
 
 
 def count_every_installed_core(monkeypatch):

@@ -19,6 +19,7 @@ from wizard.model.imported.host_loads import measured_use_of
 from wizard.model.inputs.stored_inventory import Location
 from wizard.model.labels.field_table import FIELDS
 from wizard.model.values.text import ENGLISH
+from wizard.model.values.units import GIB
 from wizard.persistence.projects import plain_project, project_from_plain
 
 MONTH = {"cpu_percent": 50, "statistic": "peak", "days": 30}
@@ -76,7 +77,7 @@ def test_each_cluster_gets_the_reserve_of_its_own_measurement():
     assert cluster_load(project, Location("HQ", "Test")).cpu_percent == 17
     # Production has 48 busy cores with 30 %. The samples of the others fill 10.88, 8 and 4 vCPUs, with 100 %.
     assert load_inputs(project) == (71, 53)
-    assert "partly measured at a single point" in str(measured_use_of(project).text)
+    assert "over 30 days for some VMs, and at a single point" in str(measured_use_of(project).text)
 
 
 def test_a_newer_export_keeps_the_load_of_a_period():
@@ -177,3 +178,14 @@ def test_the_terminal_asks_for_the_period_of_percentiles(tmp_path, capsys):
     assert main(["import", str(path), "--measured-days", "30", "--out", str(tmp_path / "deal.rackwright")]) == 0
     assert "--measured-days" not in capsys.readouterr().out
     assert measured_use_of(api.read_project(tmp_path / "deal.rackwright")).days == 30
+
+
+@pytest.mark.slow
+def test_a_node_that_is_added_for_a_high_load_has_memory_for_the_vms_that_need_its_cores():
+    guests = [vm(f"vm{number}", memory=(4, 8, 32)[number % 3]) for number in range(36)]
+    project = as_used(inventory_of(guests, hosts(42, count=3, cpu="Unknown", statistic="peak", days=7)))
+    kept = {"existing.keep_nodes": True, "existing.storage": [{"kind": "iscsi", "usable": "30 TiB"}]}
+    design = SIZER.size(api.change_project(project, kept), DAY, depth="design").chosen
+    (added,) = [nodes for nodes in design.cluster_nodes if not nodes.owned]
+    assert added.memory_bytes > 64 * GIB
+    assert not [finding for finding in design.findings if finding.key == "meeting.unusable_share"]

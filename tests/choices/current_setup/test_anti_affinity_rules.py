@@ -159,6 +159,14 @@ def test_three_vms_apart_add_a_fourth_node(tmp_path):
 
 
 @pytest.mark.slow
+def test_the_offer_says_which_vms_are_kept_apart(tmp_path):
+    project = import_workbook(tmp_path, TRIPLE, "--accept-proposals")
+    offer = make_offer(project, SIZER.size(project, DAY, depth="design"), on=DAY)
+    rows = [row for section in offer.work_scope.vm_sections for row in section.rows if row.remark]
+    assert [(row.count, str(row.remark)) for row in rows] == [(3, "On separate nodes: DRS-1")]
+
+
+@pytest.mark.slow
 def test_pairs_cost_nothing(tmp_path):
     change = price_of_other_answer(import_workbook(tmp_path, PAIRS, "--accept-proposals"))
     assert str(describe_rule_price(change)) == "Without the rules: no change in price."

@@ -21,7 +21,7 @@ from wizard.engine.violations.capacity import compute_shortfall, required_capaci
 from wizard.model.parts.catalogue import Cpu
 from wizard.model.parts.node_group import BootDevices, Controllers
 from wizard.model.parts.server_options import restrictions_met
-from wizard.model.values.units import GIB, ceil_exact
+from wizard.model.values.units import GIB, ceil_div, ceil_exact
 
 
 def configure_new_nodes(plan: ExtensionPlan, variants: Sequence[PlatformVariant], limit: int) -> ExtensionPlan | None:
@@ -60,6 +60,9 @@ def _configure_new_nodes(plan: ExtensionPlan, variants: Sequence[PlatformVariant
     memory = _minimum_per_new_node(plan, "memory", range(GIB, required.memory_bytes + GIB + 1, GIB))
     if cores is None or memory is None:
         return None
+    if cores > 1 and not plan.is_alike:
+        # Cores that are bought for a shortfall help only if the VMs that need them fit on their node.
+        memory = max(memory, ceil_div(required.memory_bytes * cores, required.cores))
     if plan.is_alike:
         largest = max(
             (capacity for group, capacity in plan.cluster.groups if group.owned), key=attrgetter("memory_bytes")

@@ -40,8 +40,8 @@ class MeasuredUse:
     """Shortest measurement period in days; 0 means a single sample, null that it is unspecified."""
     statistic: Statistic | None = None
     """The weakest statistic of the CPU loads."""
-    is_mixed: bool = False
-    """Whether some CPU loads have another statistic."""
+    longest_days: int = 0
+    """The longest period of a CPU load that is no single sample."""
     is_from_hosts: bool = False
     """Whether some CPU loads are shares of the hosts', whose period says nothing about the VMs' memory."""
 
@@ -63,8 +63,9 @@ class MeasuredUse:
     @property
     def period(self) -> Text:
         """The statistic and the measurement period as text."""
-        if self.is_mixed and self.is_sample:
-            return Text("partly measured at a single point in time")
+        if self.longest_days and self.is_sample:
+            text = Text("measured over {n:day|days} for some VMs, and at a single point in time for the others")
+            return text.filled(n=self.longest_days)
         return describe_measurement(self.statistic, self.days)
 
     @property
@@ -199,9 +200,12 @@ def sum_samples(samples: Iterable[Sample]) -> MeasuredUse | None:
     days: list[int | None] = []
     statistics: set[Statistic | None] = set()
     is_from_hosts = False
+    longest = 0
     for sample in samples:
         is_from_hosts = is_from_hosts or sample.from_hosts
         statistics.add(sample.statistic)
+        if sample.statistic not in (None, "snapshot"):
+            longest = max(longest, sample.days or 0)
         days.append(sample.days)
         if sample.cpu_percent is not None and sample.vcpus:
             vcpus += sample.number * sample.vcpus
@@ -214,5 +218,4 @@ def sum_samples(samples: Iterable[Sample]) -> MeasuredUse | None:
     shortest = min(stated, default=None)
     if not days:
         return None
-    is_mixed = len(statistics - {None}) > 1
-    return MeasuredUse(busy, vcpus, used, memory, shortest, weakest_statistic(statistics), is_mixed, is_from_hosts)
+    return MeasuredUse(busy, vcpus, used, memory, shortest, weakest_statistic(statistics), longest, is_from_hosts)

@@ -9,7 +9,7 @@ from wizard.model.inputs.licence_moves import licensed_today, open_licence_quest
 from wizard.model.inputs.licences import PRODUCT_NAMES, Product, product_of
 from wizard.model.inputs.site_settings import branch_count
 from wizard.model.labels.names import join_texts
-from wizard.model.results.licence_notes import SQL_NOT_COUNTED, datacenter_cores, transfer_note
+from wizard.model.results.licence_notes import datacenter_cores, describe_unpriced_sql, transfer_note
 from wizard.model.sales.conditions import Condition, rounded_for_prose
 from wizard.model.sales.offer import Offer
 from wizard.model.values.text import Text
@@ -92,5 +92,5 @@ def _caveats(offer: Offer, assumed: list[Product]) -> Iterator[Text]:
             text = Text("OEM licences cannot move.")
         yield text.filled(n=datacenter_cores(design))
     if not any(line.part.startswith("sql-") for line in design.licence_transfer.all_lines):
-        yield SQL_NOT_COUNTED
+        yield describe_unpriced_sql(design)
     yield Text("Have the count confirmed.")

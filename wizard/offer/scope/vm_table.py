@@ -242,6 +242,8 @@ class _GroupRows:
             yield Text("{n} per branch", n=group.count)
         if group.cluster:
             yield Text("Cluster {n}", n=group.cluster)
+        if group.apart and not group.disks_only:
+            yield Text("On separate nodes: {label}", label=group.apart)
         if group.kind == "container":
             yield Text("Container")
         if any(name.startswith("sql-server") for name in group.software):
