@@ -218,7 +218,7 @@ def test_disks_are_joined_by_uuid_then_by_name_and_cluster(tmp_path: Path) -> No
     ]
     inventory = import_csv_folder(tmp_path, {"vInfo": vinfo, "vDisk": vdisk})
     assert [guest.disk_bytes for guest in inventory.guests] == [GIB, 2 * GIB, 4 * GIB]
-    assert audit_contains(inventory, "matching no VM or several VMs in vInfo, not counted: 2; rows 5, 6")
+    assert audit_contains(inventory, "matching no VM or several VMs in vInfo, not counted: 2 (2 MiB); rows 5, 6")
 
 
 def test_shared_disks_count_once_and_unshared_ones_per_vm(tmp_path: Path) -> None:
