@@ -148,6 +148,16 @@ def test_live_optics_disks_and_hosts_are_read_from_separate_sheets(tmp_path: Pat
     )
 
 
+@pytest.mark.parametrize(("used", "disk"), [(8, 10), (150, 210)])
+def test_file_systems_replace_a_disk_size_that_cannot_hold_the_data(tmp_path: Path, used: int, disk: int) -> None:
+    sizes = ["Provisioned Memory (MiB)", "Virtual Disk Size (MiB)", "Virtual Disk Used (MiB)"]
+    guests = [["VM Name", "Virtual CPU", *sizes], ["a", 2, 4096, 10240, used * 1024]]
+    disks = [["VM Name", "Capacity (MiB)", "Used (MiB)"], ["a", 10240, 1024], ["a", 204800, 2048]]
+    sheets: Any = {"VMs": guests, "VM Disks": disks}
+    inventory = import_files([books.write_workbook(tmp_path / "a.xlsx", sheets)])
+    assert [guest.disk_bytes for guest in inventory.guests] == [disk * GIB]
+
+
 def test_nutanix_collector_joins_its_sheets_by_identifier(tmp_path: Path) -> None:
     key_columns = ["VM Name", "MOID"]
     sheets: Any = {

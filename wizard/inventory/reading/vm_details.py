@@ -140,14 +140,27 @@ def _add_load_and_texts(machine: MachineRow, row: MachineRow, mapped: Collection
 
 
 def fall_back_on_file_systems(sheet: MachineTable, audit: ImportAudit) -> None:
-    """Size the VMs that have no figure for their disks by their file systems."""
+    """Size the VMs by their file systems if they have no figure for their disks, or one that cannot hold their data."""
     rows = []
+    too_small = []
     for machine in sheet.machines:
         amounts = machine.amounts
         if amounts.get("file_systems") and not amounts.get("disk"):
             amounts["disk"] = amounts["file_systems"]
             amounts["used"] = amounts.get("used") or amounts.get("file_systems_used")
             rows.append(machine.row)
+        elif _exceeds_disks(machine, "used") and _exceeds_disks(machine, "file_systems"):
+            amounts["disk"] = amounts["file_systems"]
+            too_small.append(machine.row)
+    if too_small:
+        text = Text("VMs with more data than their stated disks can hold: {count}; their file systems are used instead")
+        audit.add("warning", sheet.name, text.filled(count=len(too_small)), too_small)
     if rows:
         text = Text("VMs without disk data: {count}; their file systems are used instead, which gives a minimum")
         audit.add("info", sheet.name, text.filled(count=len(rows)), rows)
+
+
+def _exceeds_disks(machine: MachineRow, field: str) -> bool:
+    disk = machine.amounts.get("disk")
+    amount = machine.amounts.get(field)
+    return bool(disk and amount and amount > disk and not is_about_equal(disk, amount))
