@@ -40,6 +40,10 @@ def prices_of(deal):
     }
 
 
+def findings_of(deal):
+    return " ".join(" ".join(str(finding.text) for finding in deal.design.findings).split())
+
+
 def spare_drives(deal):
     return {line.part: line.quantity for line in deal.design.bill if "spare server" in str(line.because)}
 
@@ -99,8 +103,10 @@ def test_a_spare_server_gets_drives_that_hold_the_datastore_and_fit_its_bays():
     needed = deal.design.outside_backup.capacity_bytes
     assert 5 * TB < needed < 7 * TB
     assert spare_drives(deal) == {"ssd-sata-ri-1.92tb": 6}
+    assert "They need 6 drive bays with trays" in findings_of(deal)
     with_ssds = deal.total
     click(deal, "bays-large")
+    assert "They need 4 bays of 3.5 inches" in findings_of(deal)
     assert spare_drives(deal) == {"hdd-8tb": 2, "ssd-sata-ri-0.48tb": 2}
     assert with_ssds - deal.total == 6 * 880 - 2 * 350 - 2 * 260
 
@@ -109,6 +115,7 @@ def test_a_spare_server_uses_its_own_ssds_and_is_refused_without_bays():
     own = ServerDrives(count=8, size=4 * TB)
     deal = click(deal_with_hosts(drives=(own,)), "spare-backup")
     assert (spare_drives(deal), deal.design.blockers) == ({}, ())
+    assert "hold the datastore, and are erased for it" in findings_of(deal)
     answer, price = prices_of_spare(deal_with_hosts(free_bays=1), "backup")
     assert str(describe_unpriced(answer, price)) == "does not fit"
     assert "does not fit into 1 drive bay" in " ".join(str(price.way.obstacle).split())

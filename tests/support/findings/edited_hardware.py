@@ -181,7 +181,7 @@ WARNING_CASES = [
         "raid",
         {"mirror_medium": {"part": {"id": "stick", "vendor": "generic", "name": "USB stick", "bytes": "64 GB"}}},
         {"air_gapped": True},
-        "USB stick is too small for Offline Mirror, which needs * GiB.",
+        "Portable drive is too small for Offline Mirror, which needs * GiB.",
     ),
 ]
 EDITED_CASES = [*BLOCKER_CASES, *WARNING_CASES]
