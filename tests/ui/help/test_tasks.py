@@ -60,6 +60,7 @@ def test_plan_two_sites(newcomer: Person) -> None:
     newcomer.press("Ctrl+V")
     newcomer.go(StepId.SITES)
     newcomer.click(newcomer.found(QRadioButton, "layout-rooms"))
+    newcomer.wait()
     newcomer.fill("site_links.rooms.rtt_ms", "2")
     newcomer.wait()
     assert newcomer.session.assessment is not None
