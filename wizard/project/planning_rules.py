@@ -28,7 +28,7 @@ _AREAS: Final[Mapping[tuple[str, ...], Text]] = {
     ("windows", "sql", "licence"): Text("Licences"),
     ("estimate",): Text("Estimates"),
     ("services", "moving", "schedule"): Text("Services"),
-    ("choice", "budget", "kept", "meeting", "question", "revision"): Text("Recommendation"),
+    ("choice", "budget", "kept", "meeting", "question", "revision", "subscription"): Text("Recommendation"),
 }
 """The area for the first part of a rule's id, in display order."""
 _AREA_LABELS: Final = {prefix: label for prefixes, label in _AREAS.items() for prefix in prefixes}

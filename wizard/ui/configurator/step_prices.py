@@ -86,7 +86,7 @@ class StepPrices(QObject):
                     line.setText(summary)
                     line.setToolTip(button.toolTip())
                     has_blocker = price is not None and price.change.obstacle is not None
-                    set_style_property(line, "level", "blocker" if has_blocker else "")
+                    set_style_property(line, "level", "warning" if has_blocker else "")
             field.describe_steps("; ".join(filter(None, descriptions)))
 
     def _summarise(self, pin: str, price: RowPrice | None) -> str:
