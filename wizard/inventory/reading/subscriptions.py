@@ -8,8 +8,6 @@ from collections.abc import Container, Iterator, Mapping, Sequence
 from datetime import date
 from typing import Final
 
-from pydantic import ValidationError
-
 from wizard.model.imported.cluster_report import Cluster, NodeSubscription
 from wizard.model.inputs.held_subscriptions import HeldSubscriptions
 from wizard.model.inputs.standard import SubscriptionLevel
@@ -34,7 +32,7 @@ def read_subscription(node: str, fields: Mapping[str, str]) -> NodeSubscription 
     key = {"level": SUBSCRIPTION_LEVELS[prefix[2]], "sockets": int(prefix[1]), "count": 1}
     try:
         held = HeldSubscriptions.model_validate({**key, "due": date.fromisoformat(fields.get("nextduedate", ""))})
-    except ValueError, ValidationError:
+    except ValueError:
         held = HeldSubscriptions.model_validate(key)
     return NodeSubscription(node, held)
 
