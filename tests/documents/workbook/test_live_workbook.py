@@ -6,15 +6,19 @@ The file is edited with openpyxl, recalculated by LibreOffice and read back.
 import io
 from decimal import Decimal
 from functools import cache
+from itertools import takewhile
 from pathlib import Path
+from string import ascii_uppercase
 
 import openpyxl
 import pytest
 
 from tests.support.days import DAY
+from tests.support.documents.office import edit_rows
 from tests.support.documents.once import workbook
+from tests.support.documents.reading import workbook_cells
 from tests.support.documents.totals import TOTAL_CELL_NAMES, offer_totals
-from tests.support.documents.workbooks import D, EditedWorkbook, insert_row, resolve_defined_name, round_to_cents
+from tests.support.documents.workbooks import D, EditedWorkbook, resolve_defined_name, round_to_cents
 from tests.support.examples import EXAMPLES, assess_example
 from wizard.engine.calculation.formula import compile_formula
 from wizard.flow.offers import make_offer
@@ -94,22 +98,72 @@ def test_an_inserted_row_counts_with_the_offers_discount_and_tax_rate(below: str
     offer = build_offer(project)
     work = next(line for line in offer.lines if line.own and line.kind == "normal")
 
+    content = workbook(offer, ENGLISH)
+    written = openpyxl.load_workbook(io.BytesIO(content))
+    row = find_row(written, "Bill", "Item") + 1 if below == "Item" else find_row(written, "Bill", "Total")
+
     def edit(book: openpyxl.Workbook) -> None:
-        row = find_row(book, "Bill", "Item") + 1 if below == "Item" else find_row(book, "Bill", "Total")
-        insert_row(book, "Bill", row)
         bill = book["Bill"]
         for column, value in {"C": "Freight", "E": 2, "I": 2300, "J": f"=E{row}*I{row}"}.items():
             bill[f"{column}{row}"] = value
         bill[f"E{find_row(book, 'Bill', work.position)}"] = 4
         bill[f"I{find_row(book, 'Bill', work.position)}"] = 900
 
-    edited = EditedWorkbook(workbook(offer, ENGLISH), edit, tmp_path)
+    edited = EditedWorkbook(edit_rows(content, "Bill", [f"insert {row}"], tmp_path), edit, tmp_path)
     project = position_edits.change_position(project, work, quantity=D(4), unit_net=D(900))
     expected = build_offer(position_edits.add_position(project, "Freight", unit_net=D(2300), quantity=D(2)))
     assert tuple(edited.named(name) for name in TOTAL_CELL_NAMES) == offer_totals(expected)
     assert edited.label("Summary", "One-off, net") == expected.once_net
     assert "lacks the rows" in edited.values["Order list"]["I2"]
     assert "lacks the rows" not in edited.before["Order list"].get("I2", "")
+
+
+@pytest.mark.slow
+def test_prices_per_server_and_subtotals_follow_deleted_and_inserted_rows(tmp_path: Path) -> None:
+    project, _ = detailed_project()
+    project = position_edits.add_position(project, "Cabling", unit_net=D(300))
+    project = position_edits.add_position(project, "Labelling", unit_net=D(40))
+    project = position_edits.add_position(project, "All work", kind="subtotal")
+    offer = build_offer(project, "internal")
+    content = workbook(offer, ENGLISH)
+    sheet = openpyxl.load_workbook(io.BytesIO(content), data_only=True)["Bill"]
+    rows = {row: dict(zip(ascii_uppercase, values, strict=False)) for row, values in enumerate(sheet.values, start=1)}
+    total = next(row for row, cells in rows.items() if cells["A"] == "Total")
+    titles = [row for row in range(1, total) if rows[row]["X"] == "sum" and rows[row]["A"] is None]
+    subtotal = next(row for row, cells in rows.items() if cells["C"] == "All work")
+    steps = []
+    sums = {}
+    prices = {}
+    # From the bottom, so that each step leaves the rows of the next one in place.
+    for title in reversed(titles):
+        items = list(takewhile(lambda row: rows[row]["X"] == "offered", range(title + 1, len(rows))))
+        first = items[0]
+        last = items[-1]
+        deleted = sorted({first, last}, reverse=True)
+        steps += [f"insert {last + 1}", f"enter J{last + 1} 600"]
+        steps += [f"delete {row}" for row in deleted]
+        steps += [f"insert {first}", f"enter J{first} 60"]
+        kept = [rows[row] for row in items if row not in deleted]
+        name = rows[title]["C"]
+        if rows[title]["J"] is not None:
+            sums[name] = sum(D(str(cells["J"] or 0)) for cells in kept) + 660
+        if last + 1 == subtotal:
+            sums["All work"] = sums[name]
+        if rows[title]["I"] is not None:
+            parts = sum(D(str(cells["J"] or 0)) for cells in kept if cells["R"] is not None)
+            prices[name] = round_to_cents((parts + 660) / rows[title]["E"])
+    values = workbook_cells(edit_rows(content, "Bill", steps, tmp_path))
+    errors = [(title, cell) for title, cells in values.items() for cell in cells if str(cells[cell]).startswith("#")]
+    assert errors == []
+    bill = values["Bill"]
+    row_of = {value: cell[1:] for cell, value in bill.items() if cell.startswith("C")}
+    assert "All work" in sums
+    assert prices
+    costing = values["Internal costing"]
+    quantities = {value: costing.get(f"C{cell[1:]}") for cell, value in costing.items() if cell.startswith("B")}
+    assert (quantities["Work"], quantities["Cabling"], quantities["Labelling"]) == (0, 1, 0)
+    assert {name: round_to_cents(bill[f"J{row_of[name]}"]) for name in sums} == sums
+    assert {name: round_to_cents(bill[f"I{row_of[name]}"]) for name in prices} == prices
 
 
 @pytest.mark.slow

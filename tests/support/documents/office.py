@@ -5,6 +5,7 @@ creating the profile, happens once.
 """
 
 import subprocess
+from collections.abc import Iterable
 from functools import cache
 from pathlib import Path
 from tempfile import TemporaryDirectory
@@ -15,6 +16,28 @@ _ALWAYS_RECALCULATE = """<?xml version="1.0" encoding="UTF-8"?>
 <oor:items xmlns:oor="http://openoffice.org/2001/registry">
 <item oor:path="/org.openoffice.Office.Calc/Formula/Load"><prop oor:name="OOXMLRecalcMode" oor:op="fuse">
 <value>0</value></prop></item></oor:items>"""
+_MACROS = """<?xml version="1.0" encoding="UTF-8"?>
+<script:module xmlns:script="http://openoffice.org/2000/script" script:name="Module1" script:language="StarBasic">
+Sub EditRows(source, target, title, steps)
+    Dim hidden(0) As New com.sun.star.beans.PropertyValue
+    hidden(0).Name = "Hidden"
+    hidden(0).Value = True
+    book = StarDesktop.loadComponentFromURL(source, "_blank", 0, hidden())
+    sheet = book.Sheets.getByName(title)
+    sheet.unprotect("")
+    For Each entry In Split(steps, ";")
+        words = Split(entry, " ")
+        If words(0) = "delete" Then sheet.Rows.removeByIndex(CLng(words(1)) - 1, 1)
+        If words(0) = "insert" Then sheet.Rows.insertByIndex(CLng(words(1)) - 1, 1)
+        If words(0) = "enter" Then sheet.getCellRangeByName(words(1)).Formula = words(2)
+    Next
+    Dim format(0) As New com.sun.star.beans.PropertyValue
+    format(0).Name = "FilterName"
+    format(0).Value = "Calc MS Excel 2007 XML"
+    book.storeToURL(target, format())
+    book.close(True)
+End Sub
+</script:module>"""
 _TIMEOUT_SECONDS = 180
 
 
@@ -30,10 +53,29 @@ def _profile_directory() -> TemporaryDirectory[str]:
 def recalculate_workbook(content: bytes, folder: Path) -> bytes:
     """Return the workbook after LibreOffice has recalculated every formula."""
     (folder / "offer.xlsx").write_bytes(content)
-    office = [need_tool("soffice"), f"-env:UserInstallation={Path(_profile_directory().name).as_uri()}", "--headless"]
-    command = [*office, "--norestore", "--convert-to", "xlsx", "--outdir", folder / "out", folder / "offer.xlsx"]
-    subprocess.run(command, check=True, stdin=subprocess.DEVNULL, capture_output=True, timeout=_TIMEOUT_SECONDS)
+    _run_office("--convert-to", "xlsx", "--outdir", folder / "out", folder / "offer.xlsx")
     return (folder / "out" / "offer.xlsx").read_bytes()
+
+
+def edit_rows(content: bytes, title: str, steps: Iterable[str], folder: Path) -> bytes:
+    """Return the workbook after LibreOffice has taken steps such as "delete 7", "insert 5" and "enter J5 100"."""
+    source = folder / "before.xlsx"
+    target = folder / "after.xlsx"
+    source.write_bytes(content)
+    module = Path(_profile_directory().name) / "user" / "basic" / "Standard" / "Module1.xba"
+    if not module.exists():  # The first start creates the library, and would overwrite the macro.
+        _run_office("--terminate_after_init")
+    module.write_text(_MACROS, encoding="utf-8")
+    arguments = (source.as_uri(), target.as_uri(), title, ";".join(steps))
+    quoted = ",".join(f'"{argument}"' for argument in arguments)
+    _run_office(f"macro:///Standard.Module1.EditRows({quoted})")
+    return target.read_bytes()
+
+
+def _run_office(*arguments: str | Path) -> None:
+    profile = f"-env:UserInstallation={Path(_profile_directory().name).as_uri()}"
+    command = [need_tool("soffice"), profile, "--headless", "--norestore", *arguments]
+    subprocess.run(command, check=True, stdin=subprocess.DEVNULL, capture_output=True, timeout=_TIMEOUT_SECONDS)
 
 
 def remove_profile() -> None:

@@ -1,7 +1,6 @@
 """Build and edit workbooks."""
 
 import io
-import re
 from collections.abc import Callable
 from decimal import Decimal
 from pathlib import Path
@@ -19,8 +18,6 @@ from tests.support.documents.office import recalculate_workbook
 from tests.support.documents.reading import workbook_cells
 
 D = Decimal
-# Matches "a text", J5 and 'Bill'!$J$3:$J$40.
-_TEXT_OR_REFERENCE = re.compile(r""""[^"]*"|(?:'(?P<sheet>[^']+)'!)?(?P<cells>\$?[A-Z]+\$?\d+(?::\$?[A-Z]+\$?\d+)?)""")
 
 
 class EditedWorkbook:
@@ -42,28 +39,6 @@ class EditedWorkbook:
         """Return the amount in the first row of a sheet that has the given label."""
         row = next(address[1:] for address, value in self.values[sheet].items() if value == text)
         return round_to_cents(self.values[sheet].get(f"{column}{row}", 0))
-
-
-def insert_row(book: openpyxl.Workbook, title: str, row: int) -> None:
-    """Insert an empty row above another, and move the references to its sheet as a spreadsheet program does."""
-
-    def move_references(formula: str, own_sheet: str) -> str:
-        def move(reference: re.Match[str]) -> str:
-            if reference["cells"] is None or (reference["sheet"] or own_sheet) != title:
-                return reference[0]
-            cells = re.sub(r"\d+", lambda number: str(int(number[0]) + (int(number[0]) >= row)), reference["cells"])
-            return reference[0].replace(reference["cells"], cells)
-
-        return _TEXT_OR_REFERENCE.sub(move, formula)
-
-    for merged in list(book[title].merged_cells.ranges):
-        book[title].unmerge_cells(merged.coord)
-    book[title].insert_rows(row)
-    for sheet in book:
-        for cell in (cell for cells in sheet.iter_rows() for cell in cells if cell.data_type == "f"):
-            cell.value = move_references(cell.value, sheet.title)
-    for name in book.defined_names.values():
-        name.attr_text = move_references(name.attr_text, "")
 
 
 def round_to_cents(value: Any) -> Decimal:

@@ -112,7 +112,7 @@ def _write_line(sheet: Worksheet, book: WorkbookWriter, line: LineCost, row: int
     book.write_text(sheet, row, _DESCRIPTION, render(line.text))
     book.write_number(sheet, row, _LIST_PRICE, line.list_net, MONEY_FORMAT)
     book.write_number(sheet, row, _PURCHASE_PRICE, line.purchase_net, MONEY_FORMAT, **INPUT_STYLE)
-    linked_columns: tuple[tuple[int, int, Decimal, str], ...] = (
+    linked_columns: tuple[tuple[int, BillColumn, Decimal, str], ...] = (
         (_QUANTITY, BillColumn.QUANTITY, line.quantity, NUMBER_FORMAT),
         (_SELLING_PRICE, BillColumn.UNIT_PRICE, line.unit_net, MONEY_FORMAT),
     )

@@ -25,6 +25,8 @@ class GroupTotalCells:
     cells: Mapping[tuple[str, PaymentPeriod], str]
     subscription_cells: Mapping[str, str]
     """The yearly amount of each subscription in the bill, by position."""
+    subscriptions_sum: str
+    """The formula for all of them, before the discounts on sums."""
 
     def subscriptions_formula(self, positions: Iterable[str]) -> str | None:
         """Return the formula for some subscriptions after all discounts; None if the bill has no row for one."""
@@ -32,7 +34,7 @@ class GroupTotalCells:
         if not selected_cells or "" in selected_cells:
             return None
         selected = "+".join(selected_cells)
-        whole = "+".join(self.subscription_cells.values())
+        whole = self.subscriptions_sum
         discounted = self.sum_formula(["subscriptions"], "year")
         return f"IF({whole}=0,0,ROUND({discounted}*({selected})/({whole}),2))"
 
@@ -55,7 +57,7 @@ def write_group_totals(
         cells[subtotals.group.key, "year"] = absolute_cell(group_row, column + 2)
     _write_period_totals(sheet, book, bill_refs, "once", row + 1, column + 1)
     _write_period_totals(sheet, book, bill_refs, "year", row + 1, column + 2)
-    return GroupTotalCells(cells, _subscription_cells(book.source.offer, bill_refs))
+    return GroupTotalCells(cells, _subscription_cells(book.source.offer, bill_refs), _subscriptions_sum(bill_refs))
 
 
 def _write_period_totals(
@@ -85,6 +87,13 @@ def _write_period_totals(
         else:
             formula = f"IF(({undiscounted})=0,0,ROUND({bill_formula}*{total_cell}/({undiscounted}),2))"
         book.write_formula(sheet, first_row + index, column, f"={formula}", discounted_amounts[index])
+
+
+def _subscriptions_sum(bill_refs: BillReferences) -> str:
+    subscriptions = bill_refs.discount_ranges.get("subscriptions")
+    if subscriptions is None:
+        return "0"
+    return subscriptions.rows.sum_formula(BillColumn.YEAR, bill_refs.sheet)
 
 
 def _subscription_cells(offer: Offer, bill_refs: BillReferences) -> dict[str, str]:
