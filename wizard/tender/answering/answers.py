@@ -47,7 +47,7 @@ from wizard.tender.answering.confirmation import (
     recorded_hardware,
     seen_figures,
 )
-from wizard.tender.answering.feature_statements import bundled_statements, statements_against_yes
+from wizard.tender.answering.feature_statements import statements_against_yes, stored_statement
 from wizard.tender.answering.figure_links import answer_from_link
 from wizard.tender.answering.items import asked_items, bid_facts, is_absent, item_fact, meets_request, unmarked_items
 from wizard.tender.answering.machine_figures import is_figure_of_all_nodes, smaller_parts, subjects_of_machines
@@ -137,8 +137,8 @@ def apply_bidder_answers(
             copied = copied_proofs(own, proofs or ())
             has_other_figures = record_figures(copied) != seen_figures(own)
             answer = _with_copy(answer, copied, language(project.customer.language))
-            if answer.status in MET_STATUSES and (opposed := statements_against_yes(copied, proofs or ())):
-                answer = replace(answer, opposed=opposed)
+        if answer.status in MET_STATUSES and (opposed := statements_against_yes(answer.proofs)):
+            answer = replace(answer, opposed=opposed)
         if answer.is_explained and answer.status in MET_STATUSES and answer.link is None:
             answer = _with_contradicting_figures(answer, language(project.customer.language))
         if hardware is None or not needs_hardware(requirement, own):
@@ -204,8 +204,8 @@ def _merge_answer(proposed: Answer, stored: TenderAnswer | None, proofs: Sequenc
 
 def _with_attachments(answer: Answer, stored: TenderAnswer, proofs: Sequence[Proof]) -> Answer:
     """Return an answer with the confirmed statement, or with the quoted figures as the design has them now."""
-    if (statement := bundled_statements().get(stored.statement or "")) is not None:
-        return replace(answer, comment=statement.text, evidence=statement.evidence)
+    if (statement := stored_statement(stored, proofs)) is not None:
+        return replace(answer, comment=statement.value, evidence=str(statement.label), proofs=(statement,))
     if quoted := tuple({proof.key: proof for proof in proofs if proof.key in stored.figures}.values()):
         return replace(answer, comment=_format_proofs(quoted), value=_format_values(quoted), proofs=quoted)
     return answer

@@ -10,7 +10,7 @@ from wizard.model.values.faults import InputFault
 from wizard.model.values.text import Text
 from wizard.tender.answering.answers import MAX_HINTS, change_bidder_answer
 from wizard.tender.answering.confirmation import AWAITED_BACKUP, record_figures
-from wizard.tender.answering.feature_statements import bundled_statements, matching_features
+from wizard.tender.answering.feature_statements import matching_features, stored_statement
 from wizard.tender.answering.suggestions import Suggestion
 from wizard.tender.parsing.parser import stated_minimums
 
@@ -42,10 +42,8 @@ def short_facts(answer: Answer) -> tuple[Proof, ...]:
 def ticked_facts(project: Project, answer: Answer) -> tuple[Proof, ...]:
     """Return the facts that an answer cites."""
     stored = answer.requirement.own_answer(project.tender)
-    statement = None
-    if stored is not None and stored.statement is not None:
-        statement = bundled_statements().get(stored.statement)
-    return _distinct(answer.proofs if statement is None else (statement.fact, *answer.proofs))
+    statement = stored_statement(stored, answer.proofs)
+    return _distinct(answer.proofs if statement is None else (statement, *answer.proofs))
 
 
 def toggle_fact(project: Project, answer: Answer, fact: Proof) -> Project:

@@ -105,7 +105,8 @@ def _is_lower(new: Proof, old: Proof) -> bool:
 
 def find_facts(proofs: Sequence[Proof], query: str, language: Language) -> Iterator[CardLine]:
     """Yield the technical specifications and the statements that contain a text, or have it as a keyword."""
-    for fact in {fact.key: fact for fact in (*proofs, *statements_for_bid(proofs))}.values():
+    figures = (proof for proof in proofs if not proof.is_statement)
+    for fact in {fact.key: fact for fact in (*figures, *statements_for_bid(proofs))}.values():
         line = CardLine(Text("Technical specifications"), fact.label, fact)
         if not fact.chapter:
             line = CardLine(Text("Items of the bid"), fact.label, fact)

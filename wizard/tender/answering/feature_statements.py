@@ -5,28 +5,22 @@ from __future__ import annotations
 import re
 import tomllib
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import cache, cached_property
 from typing import Any, Final, Literal
 
 from wizard.assets import AssetKind, asset_folder
 from wizard.documents.offer.source_urls import source_url
-from wizard.model.inputs.tender import STATEMENT_SUBJECT, Proof, Requirement
+from wizard.model.inputs.tender import STATEMENT_SUBJECT, Proof, Requirement, TenderAnswer
+from wizard.model.labels.names import join_texts
+from wizard.model.sales.offer import Offer
 from wizard.model.values.text import Text
+from wizard.tender.answering.statement_needs import find_limitations
 
 Verdict = Literal["yes", "partly", "no"]
 """Whether Proxmox meets what buyers usually ask for on a subject."""
 VERDICT_LABELS: Final[Mapping[Verdict, Text]] = {"yes": Text("Yes"), "partly": Text("Partly"), "no": Text("No")}
 STATEMENT_KEY_PREFIX: Final = "statement/"
-_PROVING_KEYS: Final = {
-    "ha": "restart/automatic",
-    "ceph": "storage type/ceph-replicated",
-    "zfs": "storage type/zfs",
-    "backup-server": "backup servers",
-    "tape": "tape",
-    "offsite": "elsewhere",
-}
-"""For each feature that a statement can need, the start of the key of the fact that shows it in the bid."""
 _MAX_COUNTED_LETTERS: Final = 24
 """A longer match is mostly the gap between two keywords."""
 
@@ -42,8 +36,8 @@ class Statement:
     checked: str
     """The product and the version of the documentation that the statement was checked for."""
     verdict: Verdict
-    needs: frozenset[str]
-    """The features that a bid must have for the statement to be true of it."""
+    needs: tuple[str, ...]
+    """The facts that a bid must have for the statement to be true of it without a limitation."""
 
     @property
     def evidence(self) -> str:
@@ -69,7 +63,7 @@ def bundled_statements() -> Mapping[str, Statement]:
         text = Text.of(table["text"])
         if table["meets"] == "no":  # A later version may add the feature.
             text = Text("{text} This holds for {version}.", text=text, version=table["checked"])
-        needs = frozenset(table.get("needs", ()))
+        needs = tuple(table.get("needs", ()))
         statements[key] = Statement(key, table["words"], text, table["source"], table["checked"], table["meets"], needs)
     return statements
 
@@ -81,34 +75,55 @@ def statement_facts() -> tuple[Proof, ...]:
 
 
 def statement_of(fact: Proof) -> Statement | None:
-    """Return the statement that a fact is, if it is one."""
-    return bundled_statements().get(fact.key.removeprefix(STATEMENT_KEY_PREFIX)) if fact.is_statement else None
+    """Return the statement that a fact is, if it is one, with the limitations of its bid."""
+    if not fact.is_statement:
+        return None
+    statement = bundled_statements().get(fact.key.removeprefix(STATEMENT_KEY_PREFIX))
+    if statement is None or not fact.kinds:
+        return statement
+    is_met_in_part = fact.kinds == {"partly"} and statement.verdict != "no"
+    return replace(statement, text=fact.value, verdict="partly" if is_met_in_part else "no")
 
 
-def _features_of(proofs: Sequence[Proof]) -> set[str]:
-    features = {name for name, key in _PROVING_KEYS.items() if any(proof.key.startswith(key) for proof in proofs)}
-    if any(proof.key == "servers" and proof.amount is not None and proof.amount.number > 1 for proof in proofs):
-        features.add("cluster")
-    return features
+def checked_statements(offer: Offer) -> Iterator[Proof]:
+    """Yield each statement that depends on the design, followed by the bid's limitations. These are its ``kinds``.
+
+    Answers store a digest of the text, so a new limitation makes the bidder confirm them again.
+    """
+    for statement in bundled_statements().values():
+        if not statement.needs:
+            continue
+        limitations = list(find_limitations(statement.needs, offer))
+        if not limitations:
+            yield statement.fact
+            continue
+        text = join_texts((statement.text, *(limitation.text for limitation in limitations)), " ")
+        shortfalls = frozenset(limitation.shortfall for limitation in limitations)
+        yield replace(statement.fact, value=text, kinds=shortfalls)
 
 
 def statements_for_bid(proofs: Sequence[Proof]) -> list[Proof]:
-    """Return the statements that are true of a bid with these facts."""
-    features = _features_of(proofs)
-    return [statement.fact for statement in bundled_statements().values() if statement.needs <= features]
+    """Return the statements that bear on a bid with these facts."""
+    checked = {proof.key: proof for proof in proofs if proof.is_statement}
+    facts = []
+    for statement in bundled_statements().values():
+        fact = checked.get(statement.fact.key) if statement.needs else statement.fact
+        if fact is not None and "irrelevant" not in fact.kinds:
+            facts.append(fact)
+    return facts
 
 
-def statements_against_yes(cited: Sequence[Proof], proofs: Sequence[Proof]) -> tuple[Proof, ...]:
-    """Return the cited statements that say no, or that are about something which the bid lacks."""
-    statements = list(filter(None, map(statement_of, cited)))
-    if not statements:
-        return ()
-    features = _features_of(proofs)
-    return tuple(
-        statement.fact
-        for statement in statements
-        if statement.verdict == "no" or (proofs and not statement.needs <= features)
-    )
+def stored_statement(stored: TenderAnswer | None, proofs: Sequence[Proof]) -> Proof | None:
+    """Return the statement with which an earlier release answered a row, as it holds for this bid."""
+    if stored is None or stored.statement is None:
+        return None
+    key = STATEMENT_KEY_PREFIX + stored.statement
+    return next((fact for fact in (*proofs, *statement_facts()) if fact.key == key), None)
+
+
+def statements_against_yes(cited: Sequence[Proof]) -> tuple[Proof, ...]:
+    """Return the cited statements that say no for this bid."""
+    return tuple(fact for fact in cited if (statement := statement_of(fact)) and statement.verdict == "no")
 
 
 @cache
@@ -124,7 +139,8 @@ def _compiled(key: str) -> re.Pattern[str]:
 
 
 def _facts_with_keywords(proofs: Sequence[Proof]) -> Iterator[Proof]:
-    yield from {proof.key: proof for proof in proofs if proof.key in _keywords()}.values()
+    figures = (proof for proof in proofs if not proof.is_statement)
+    yield from {proof.key: proof for proof in figures if proof.key in _keywords()}.values()
     yield from statements_for_bid(proofs)
 
 

@@ -18,6 +18,7 @@ from wizard.model.sales.offer import Offer, OfferLine
 from wizard.model.values.text import Text
 from wizard.model.values.units import SECONDS_PER_MINUTE
 from wizard.tender.answering.condition_checks import proves_condition
+from wizard.tender.answering.feature_statements import checked_statements
 from wizard.tender.parsing.conditions import RequirementCondition
 from wizard.tender.parsing.items import SERVICE_ITEMS, BidItem, named_service_when_sent, requested_items
 
@@ -36,7 +37,7 @@ _UNMARKED: Final = "unmarked"
 
 
 def bid_facts(offer: Offer) -> tuple[Proof, ...]:
-    """Return the design's figures, one fact for each of ``ITEM_LABELS``, and the bidder's own items."""
+    """Return the design's figures, a fact for each of ``ITEM_LABELS``, the bidder's items and the statements."""
     proofs = collect_proofs(offer)
     if not proofs:
         return ()
@@ -44,7 +45,7 @@ def bid_facts(offer: Offer) -> tuple[Proof, ...]:
     found = {fact.subject: fact for fact in _item_facts(offer, lines)}
     items = (found.get(item) or _fact(item, Text("not included"), kinds=(_ABSENT,)) for item in ITEM_LABELS)
     own = (_own_item_fact(line, offer) for line in lines if line.own and line.key != ROUNDING_ID)
-    return (*proofs, *items, *own)
+    return (*proofs, *items, *own, *checked_statements(offer))
 
 
 def _fact(item: str, value: Text, amount: Amount | None = None, kinds: Iterable[str] = ()) -> Proof:

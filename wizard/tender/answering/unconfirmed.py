@@ -43,7 +43,10 @@ def _changed_figures(stored: TenderAnswer | None, proofs: Sequence[Proof]) -> It
     # Earlier releases stored no value with a quoted figure, so any of those may have changed.
     changed += (proof for proof in proofs if proof.key in stored.figures)
     for proof in changed:
-        yield Text("{name}: now {value}.", name=proof.label, value=proof.value)
+        if proof.is_statement:
+            yield Text("A cited statement now reads: {text}", text=proof.value)
+        else:
+            yield Text("{name}: now {value}.", name=proof.label, value=proof.value)
     if len(cited) < len(seen_figures(stored)) or set(stored.figures) - {proof.key for proof in changed}:
         yield Text("A cited fact is no longer in the bid.")
 
