@@ -36,6 +36,7 @@ _FIELDS_WITH_BUNDLED_DEFAULT = (
     ("platforms", "gpu_limits"),
     ("platforms", "onboard_ports"),
     ("adapters", "one_speed"),
+    ("subscriptions", "tickets"),
 )
 
 

@@ -349,6 +349,7 @@ def _build_position(source: DocumentSource, line: OfferLine) -> BillPosition:
         ocp_quantity=int(line.ocp_quantity),
         warranty=line.article.warranty or None,
         response=line.article.response or None,
+        tickets=line.article.tickets,
         **_placement_fields(source, line),
     )
 

@@ -91,6 +91,7 @@ FIELD_LABELS: Final[Mapping[str, Text]] = {
     "level": Text("Subscription level"),
     "per": Text("Licensed per"),
     "response": Text("Response time"),
+    "tickets": Text("Support tickets per year"),
     "server_maker": Text("Only for servers from"),
     "server_models": Text("Only for these servers"),
     "needs_drive_cage": Text("Drive cage is ordered separately"),

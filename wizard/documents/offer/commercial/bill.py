@@ -458,7 +458,7 @@ def part_number_texts(source: DocumentSource, line: OfferLine) -> Iterator[str]:
 
 
 def article_texts(source: DocumentSource, line: OfferLine) -> Iterator[str]:
-    """Yield a bill line's included accessories and its warranty or response time."""
+    """Yield a bill line's included accessories, its support tickets, and its warranty or response time."""
     render = source.formatter.render
     article = line.article
     if line.card_form is not None:
@@ -468,6 +468,8 @@ def article_texts(source: DocumentSource, line: OfferLine) -> Iterator[str]:
     if article.includes:
         accessories = ", ".join(render(ACCESSORIES[accessory]) for accessory in article.includes)
         yield render(Text("Included: {things}", things=accessories))
+    if article.included_tickets is not None:
+        yield render(article.included_tickets)
     if article.promise is not None:
         yield source.format_sentence(article.promise)
 
