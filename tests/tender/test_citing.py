@@ -156,14 +156,15 @@ def test_every_cited_fact_stands_on_its_cited_page():
     project = deal_of(120, offer__warranty="3 years").project
     opened = service.open_text("\n".join(f"- Wish number {number}" for number in range(120)))
     draft = service.draft_answers(project, opened.requirement_list, DAY)
-    for answer, fact in zip(draft.proposed, draft.proofs, strict=False):
+    facts = [fact for fact in draft.proofs if not fact.is_statement]
+    for answer, fact in zip(draft.proposed, facts, strict=False):
         project = toggle_fact(project, answer, fact)
     bundle = service.build_bundle(project, opened, DAY, ENGLISH)
     document = pypdfium2.PdfDocument(bundle.files[0].content)
     pages = [re.sub(r"\W", "", page.get_textpage().get_text_range()) for page in document]
     document.close()
     assert {"offered switches", "offered cables", "response"} <= {fact.key for fact in draft.proofs}
-    for answer, fact in zip(bundle.answers, draft.proofs, strict=False):
+    for answer, fact in zip(bundle.answers, facts, strict=False):
         page = int(re.search(r"p\. (\d+)", answer.evidence)[1])
         expected = f"{fact.label}{fact.value}" if fact.chapter else "Parts and services"
         assert re.sub(r"\W", "", expected) in pages[page - 1], fact.key
