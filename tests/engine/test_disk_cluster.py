@@ -1,15 +1,19 @@
-"""A few VMs on hard disks are offered their own cluster, which may cost a little more or less."""
+"""VMs that may use hard disks are offered their own cluster, and a design says why it stores them on flash."""
 
+import random
 from dataclasses import replace
 from fractions import Fraction
 
 import pytest
 
-from tests.support.deals import Deal
+from tests.support.days import DAY
+from tests.support.deals import SIZER, Deal
 from tests.support.engine.projects import group, make_project
 from wizard.engine.pipeline.disk_cluster import DISK_CLUSTER_KEY
 from wizard.engine.pipeline.saving_hints import saving_hints
-from wizard.flow.outcome import main_savings
+from wizard.engine.search.ranking import unexplained_deviations
+from wizard.flow.outcome import disk_cluster_saving, main_savings
+from wizard.model.inputs.answers import with_answers
 
 SERVERS = group(count=300, memory="12 GiB", disk="140 GiB")
 
@@ -38,19 +42,20 @@ def test_the_hint_states_what_the_own_cluster_saves(rules):
 
 @pytest.mark.slow
 def test_a_small_surcharge_is_stated_but_is_no_saving_of_the_summary(rules):
-    deal = deal_with(SERVERS, archives(4))
+    deal = deal_with(SERVERS, archives(2))
     hint = disk_cluster_hint(deal, rules)
     assert f"This costs {Deal(hint.project).total - deal.total:,.0f} EUR more" in str(hint.title)
     assert hint.title in [assumption.saves for assumption in deal.complete.assumptions]
     assert hint.title not in main_savings(deal.complete)
+    assert disk_cluster_saving(deal.complete) is None
     assert disk_cluster_hint(deal, rules.with_changes({"choice.disk_cluster_surcharge": Fraction(1, 100)})) is None
 
 
 @pytest.mark.sweep
 @pytest.mark.parametrize(
     "groups",
-    [[group()], [group(), archives(5, disk="4000 GiB")], [SERVERS, archives(8, cluster="Archive")]],
-    ids=["no hard disks", "many VMs on hard disks", "already apart"],
+    [[group()], [archives(5, disk="4000 GiB")], [SERVERS, archives(8, cluster="Archive")]],
+    ids=["no hard disks", "only VMs on hard disks", "already apart"],
 )
 def test_no_own_cluster_is_sized(groups, rules):
     deal = deal_with(*groups)
@@ -61,3 +66,57 @@ def test_no_own_cluster_is_sized(groups, rules):
 
     hints = saving_hints(replace(deal.pricer, size=size), rules)
     assert DISK_CLUSTER_KEY not in [hint.key for hint in hints]
+
+
+def project_with_files(vms, tebibytes, vendor=None, **preferences):
+    files = group(name="Files", count=2, vcpus=4, memory="16 GiB", disk=f"{tebibytes * 512} GiB")
+    servers = group(count=vms, vcpus=4, memory="10 GiB", disk="130 GiB")
+    workload = {"groups": [servers, files], "growth_percent_per_year": 5}
+    return make_project(workload=workload, preferences={"vendor": vendor, **preferences})
+
+
+def test_an_archive_on_flash_has_its_reason_beside_the_assumption():
+    assessment = SIZER.size(project_with_files(300, 80, "Dell", platform="r7715"), DAY, depth="design")
+    reason = "The data of Files is on flash, because the chosen hardware has no hard disks."
+    assert not assessment.chosen.storage.has_hard_disks
+    assert reason in str(assessment.chosen.explanation)
+    (assumed,) = (entry for entry in assessment.assumptions if entry.key == "workload.groups.storage")
+    assert str(assumed.text).endswith(reason)
+
+
+def test_the_summary_names_a_decisive_saving_although_the_search_chose_flash():
+    project = project_with_files(444, 118, "Dell")
+    assessment = SIZER.size(project, DAY)
+    separated = Deal(with_answers(project, {"workload.groups.1.cluster": "HDD"}))
+    saving = assessment.offer_total_net - separated.total
+    named = str(disk_cluster_saving(assessment))
+    assert named.startswith("Hard disks would suit 2 VMs (Files), but this design has none.")
+    assert f"This saves {saving:,.0f} EUR" in named
+    assert "no suitable hardware with hard disks is cheaper" in str(assessment.chosen.explanation)
+
+
+@pytest.mark.slow
+@pytest.mark.thinned(first=2)
+@pytest.mark.parametrize("seed", range(30))
+def test_no_sound_design_that_is_decisively_cheaper_goes_unpriced(seed, rules):
+    dice = random.Random(seed)
+    vendor = ("Dell", None, "HPE", None, "Lenovo", "Supermicro")[seed % 6]
+    project = project_with_files(dice.randint(80, 450), dice.randint(20, 150), vendor)
+    assessment = SIZER.size(project, DAY)
+    design = assessment.chosen
+    assert design.storage.has_hard_disks or "is on flash, because" in str(design.explanation)
+    rivals = {
+        "own cluster": {"workload.groups.1.cluster": "HDD"},
+        "flash": {"workload.groups.1.storage": "flash"},
+        "hard disks": {"preferences.drive_kind": "hdd"},
+        "a node more": {"preferences.nodes_per_site": design.node_count + 1},
+        "a node less": {"preferences.nodes_per_site": design.node_count - 1},
+    }
+    decisive_net = Fraction(assessment.offer_total_net) * (1 - rules("choice.decisive_share"))
+    for name, answers in rivals.items():
+        rival = SIZER.size(with_answers(project, answers), DAY, depth="design")
+        if rival.chosen is None or rival.chosen.blockers or rival.offer_total_net > decisive_net:
+            continue
+        if unexplained_deviations(rival.chosen) <= unexplained_deviations(design):
+            saving = assessment.offer_total_net - rival.offer_total_net
+            assert f"This saves {saving:,.0f} EUR" in str(disk_cluster_saving(assessment)), name

@@ -226,11 +226,19 @@ def describe_own_excess(assessment: Assessment, cheapest_net: Decimal | None = N
     return text.filled(excess=excess, currency=assessment.currency)
 
 
+def disk_cluster_saving(assessment: Assessment) -> Text | None:
+    """Return what a separate cluster for hard disks would save on the recommendation, if that share is decisive."""
+    if not assessment.offers_recommendation:
+        return None
+    decisive = (assumption for assumption in assessment.assumptions if assumption.is_decisive)
+    return next((assumption.saves for assumption in decisive if assumption.key == DISK_CLUSTER_KEY), None)
+
+
 def main_savings(assessment: Assessment) -> list[Text]:
     """Return what less strict answers would save on the recommendation, without that of giving up HA."""
     if not assessment.offers_recommendation:
         return []
-    # A separate cluster for hard disks is an alternative that may also cost more.
+    # A separate cluster for hard disks relaxes no requirement, and may also cost more.
     omitted = ("availability.ha", DISK_CLUSTER_KEY)
     return [
         assumption.saves

@@ -160,10 +160,10 @@ def ceph_pools(shape, context, drive, required_bytes, *, parity):
         return
     for special in context.catalogue.drives:
         max_disks = {"nvme": 10, "sata-ssd": 4, "hdd": 0}[special.kind]
-        for disks in range(1, max_disks + 1):
+        for disks in range(2, max_disks + 1):
             if special.bytes < disks * drive.bytes * Fraction(2, 100):
                 break
-            for groups in range(4, 36 // disks + 1):
+            for groups in range(2, 36 // disks + 1):
                 if expected_ceph_usable_bytes(shape, groups, disks * drive.bytes, context.rules) >= required_bytes:
                     yield [(drive, groups * disks), (special, groups)], groups * disks, 0
                     break

@@ -6,6 +6,7 @@ from decimal import Decimal
 import pytest
 
 from tests.support.engine.designs import design_for, judge_with_catalogue
+from tests.support.engine.drills import find_scenario
 from tests.support.engine.projects import group, make_context, make_project
 from tests.support.solver.choices import SPECS_BY_TOPOLOGY
 from wizard.engine.calculation.ledger import Ledger
@@ -14,6 +15,7 @@ from wizard.engine.part_search.cheapest import find_cheapest_design
 from wizard.engine.part_search.search_cache import SearchCache
 from wizard.engine.storage.ceph_settings import with_ceph_settings
 from wizard.engine.storage.performance import restore_write_rate
+from wizard.flow.drill import build_drill
 from wizard.model.parts.topology import Topology
 from wizard.model.values.units import TIB
 from wizard.persistence.catalogues import bundled_catalogue
@@ -57,15 +59,55 @@ def test_twelve_disk_raidz2_capacity_matches_openzfs():
 
 
 def test_a_cluster_keeps_its_hard_disks_apart_from_flash():
-    # 12 disks of 20 TB are 80 TB with three copies; 90 % × 88 % × 3/4 of that, less 1 %, survives a disk failure
+    # 18 disks of 16 TB are 96 TB with three copies. A database SSD takes down two of a node's six disks, so
+    # 90 % × 88 % × 4/6 of that, less 1 %, survives its failure.
     sized = design_for(
         "hci-ceph",
         {**NO_BACKUP, **NO_HEADROOM, "workload": {"groups": [group(), group(**ARCHIVE, disk="40 TiB")], "years": 0}},
     )
     flash, disk = sized.storage.pools
-    assert (flash.layout, disk.layout) == ("3 × 4 OSD", "3 × 4 OSD")
-    assert round(disk.usable_bytes / TIB, 1) == 42.8
-    assert drives_by_use(sized)["special"][0] == 4  # one flash DB device per OSD
+    assert (flash.layout, disk.layout) == ("3 × 4 OSD", "3 × 6 OSD")
+    assert round(disk.usable_bytes / TIB, 1) == 45.6
+    assert drives_by_use(sized)["special"][0] == 3
+
+
+@pytest.mark.sweep
+@pytest.mark.parametrize(("nodes", "size"), [(3, "20 TiB"), (5, "40 TiB"), (3, "150 TiB"), (4, "300 TiB")])
+def test_ceph_rebuilds_the_hard_disks_behind_a_failed_database_drive(nodes, size, rules):
+    parts = archive_project(size, availability={}, preferences={"nodes_per_site": nodes})
+    design = design_for("hci-ceph", parts)
+    (pool,) = design.nodes[0].drive_groups
+    assert pool.width > 1
+    assert pool.specials >= rules("ceph.db_drives_minimum")
+    assert not [finding for finding in design.warnings if finding.rule.startswith("ceph.")]
+    drill = build_drill(make_project(**parts), design)
+    database = find_scenario(drill, "One database SSD with its hard disks")
+    assert database.state == "runs"
+    assert (
+        find_scenario(drill, "One drive").fill_percent < database.fill_percent <= 100 * rules("ceph.full.backfillfull")
+    )
+
+
+def test_full_nvme_bays_miss_the_standard_although_bays_for_hard_disks_are_free():
+    groups = [group(), group(**ARCHIVE, disk="15 TiB")]
+    pins = {"platform": "backup-2u-12lff", "drive_kind": "nvme"}
+    design = design_for("hci-ceph", {**NO_BACKUP, "workload": {"groups": groups, "years": 0}, "preferences": pins})
+    missed = [str(deviation.text) for deviation in design.deviations if deviation.rule == "bays"]
+    assert missed == ["Flash: A server has 0 free bays for further drives; we recommend 2."]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("surcharge", "has_free_bays"), [(0, False), (0.5, True)])
+def test_free_bays_for_both_pools_are_bought_up_to_a_surcharge(surcharge, has_free_bays):
+    groups = [group(count=160, memory="10 GiB", disk="130 GiB"), group(**ARCHIVE, disk="150 TiB")]
+    parts = {
+        **NO_BACKUP,
+        "workload": {"groups": groups, "years": 0},
+        "rules": {"choice.free_bays_surcharge": surcharge},
+    }
+    design = design_for("hci-ceph", parts)
+    assert design.storage.has_hard_disks
+    assert all(deviation.rule != "bays" for deviation in design.deviations) == has_free_bays
 
 
 def test_flash_and_hard_disk_pools_add_up():

@@ -23,6 +23,7 @@ PROJECTS = {
     "array": ("cluster-shared", {"preferences": {"array": "sas"}}),
     "tape": ("single-zfs", {**NO_HA, "backup": {"wanted": True, "tape": True}}),
     "fleet": ("fleet", FLEET | BACKUP),
+    "archive": ("hci-ceph", {"workload": {"groups": [group(count=1, disk="15 TiB")], "years": 0}}),
 }
 NODE = "clusters.0.groups.0."
 
@@ -132,6 +133,12 @@ BLOCKER_CASES = [
     ),
 ]
 WARNING_CASES = [
+    (
+        "archive",
+        {NODE + "pools.0.width": 4, NODE + "pools.0.special.0.count": 1},
+        {},
+        "One failed database SSD takes down 4 of a node’s 4 hard disks. Spread their databases over at least 2 SSDs.",
+    ),
     (
         "ceph",
         {NODE + "memory.0.count": 11},

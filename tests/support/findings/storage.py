@@ -55,7 +55,33 @@ FULL = growth_case(PAIR, 24, 600, memory_per_node="384 GiB", **NVME)
 FULL_AT_NODE_LIMIT = growth_case(PAIR, 24, 600, memory_per_node="384 GiB", **NVME, **MAX_TWO_NODES)
 ROOMY = growth_case(PAIR, 8, standard="economy", **NVME)
 
+
+def two_pool_case(flash_kind):
+    """Return a case on machines with twelve bays for SATA drives and four for NVMe."""
+    groups = [
+        {"name": "app", "count": 10, "vcpus": 1, "memory": "4 GiB", "disk": "50 GiB"},
+        {"name": "files", "vcpus": 1, "memory": "4 GiB", "disk": "15 TiB"},
+    ]
+    return "hci-ceph", {
+        "workload": {"groups": groups, "growth_percent_per_year": 1, "years": 1},
+        "preferences": {"platform": "backup-2u-12lff", "drive_kind": flash_kind, "standard": "economy"},
+    }
+
+
 STORAGE_PAIRS = [
+    (
+        ADVICE,
+        "Flash: The drive bays are full: adding capacity means adding nodes. Hard disks: Each node has 6 free bays for "
+        "more drives of the same type.",
+        two_pool_case("nvme"),
+        two_pool_case("sata-ssd"),
+    ),
+    (
+        ADVICE,
+        "* The two pools share free bays, so these numbers do not add up.",
+        two_pool_case("sata-ssd"),
+        two_pool_case("nvme"),
+    ),
     (
         ADVICE,
         "Each node has room for 2 more memory modules, up to 192 GiB.",

@@ -131,10 +131,7 @@ def _build_program(shape, context, cache, fixed_cents):
     controllers = _add_controllers(program, shape, context, drives, variants)
     _add_boot_devices(program, shape, context, variants)
     networks = _add_networks(program, shape, context, cache, drives)
-    _constrain_bays(program, variants, drives)
-
-    usable = {column: context.limits.free_bays - platform.bay_count for column, (platform, _) in variants.items()}
-    program.row(-INFINITY, 0, {**{column: option[1] for column, option in drives.items()}, **usable})
+    _constrain_bays(program, variants, drives, context.limits.free_bays)
     _constrain_slots_and_lanes(program, variants, controllers, networks, drives)
     _constrain_node_resources(program, shape, context, cpus, memory, drives)
     limits = {column: size / GIB for column, (_, _, size) in memory.items()}
@@ -332,11 +329,11 @@ def _add_networks(program, shape, context, cache, drives):
     return {**plain, **faster}
 
 
-def _constrain_bays(program, variants, drives):
+def _constrain_bays(program, variants, drives, free_bays):
     kinds = {(option[0].form, option[0].interface) for option in drives.values() if option[0] is not None}
     for form, interface in kinds:
         needed = {
-            column: option[1]
+            column: option[1] + free_bays
             for column, option in drives.items()
             if option[0] is not None and (option[0].form, option[0].interface) == (form, interface)
         }

@@ -8,7 +8,7 @@ from fractions import Fraction
 from typing import Any, Final
 
 from wizard.choices.configurator.pin_scope import WHOLE_PROJECT, PinScope
-from wizard.engine.compute.chassis import free_bays
+from wizard.engine.compute.chassis import free_bays_by_pool
 from wizard.engine.hardware_changes.change import changeable_pins
 from wizard.model.inputs.design_parts import DesignPartKind, part_of_pin
 from wizard.model.inputs.pins import BACKUP_PINS, HARDWARE_PINS, NODE_PINS
@@ -200,9 +200,9 @@ def row_details(design: Design | None, scope: PinScope = WHOLE_PROJECT) -> dict[
         array = cluster.array.chassis.part
         text = Text("{name}, {kind}, {n:drive|drives}", name=brief_part_name(array, with_vendor=True))
         details["array"] = text.filled(kind=STORAGE_LABELS[array.protocol], n=cluster.array.occupied_bays)
-    elif nodes.chassis is not None and nodes.chassis.part.has_known_bays and nodes.pools:
-        bays = free_bays(nodes.chassis.part, nodes, nodes.pools[0].drives[-1].part)
-        details["drives"] = Text("{n:bay|bays} free", n=max(0, bays))
+    elif pools := free_bays_by_pool(nodes):
+        # The row changes the drives of the first pool.
+        details["drives"] = Text("{n:bay|bays} free", n=pools[0].free)
     switch_sets = [switch_set for switch_set in cluster.switch_sets if switch_set.networks != ("corosync",)]
     if switch_sets:
         switches = sum(total_count(switch_set.switches) for switch_set in switch_sets)

@@ -94,6 +94,11 @@ class ClusterPool:
         """Whether data that hard disks can serve is stored on flash drives."""
         return self.medium == "disk" and self.slowest_drive.kind != "hdd"
 
+    @property
+    def disks_per_database_drive(self) -> int:
+        """For a Ceph pool, the most OSDs of a node that fail with one drive."""
+        return max(member.drives.width for member in self.members)
+
 
 @dataclass(frozen=True, eq=False)
 class ResolvedCluster:

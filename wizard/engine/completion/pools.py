@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from wizard.engine.storage.drive_selection import DATABASE_DRIVES_RULE
 from wizard.engine.storage.pool_growth import grow_pool
 from wizard.model.inputs.answers import validated_copy
 from wizard.model.parts.node_group import MIN_GROUP_WIDTH, PoolLayout, total_count, with_total
@@ -23,6 +24,8 @@ def resize_pool(pool: PoolLayout, total: int, rules: Rulebook) -> PoolLayout | N
             return pool
         if pool.layout == "osd":
             groups = ceil_div(count, pool.width)
+            if pool.special and not owned:
+                groups = max(groups, min(count, rules.whole(DATABASE_DRIVES_RULE)))
             if count % (pool.width if owned else groups) == 0:
                 special = pool.special and with_total(pool.special, groups)
                 return validated_copy(

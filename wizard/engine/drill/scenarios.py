@@ -87,6 +87,11 @@ def _drive_scenarios(model: ClusterModel) -> Iterator[FailureScenario]:
         first = {host: keys[DriveLocation(host, pool, 0)] for similar in alike.values() for host in similar[:2]}
         for key in first.values():
             yield Text("One drive"), (key,)
+        for host in first:
+            drives = hosts[host]
+            if model.uses_ceph and drives.specials and drives.width > 1:
+                database = keys[DriveLocation(host, pool, drives.groups * drives.width)]
+                yield Text("One database SSD with its hard disks"), (database,)
         for pair in combinations(first.values(), 2):
             yield Text("Two drives in two nodes"), pair
         for host, key in first.items():

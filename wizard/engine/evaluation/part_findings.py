@@ -7,14 +7,24 @@ from fractions import Fraction
 
 from wizard.engine.cluster.resolved import ResolvedCluster
 from wizard.engine.cluster.shape import StorageKind
-from wizard.engine.compute.chassis import NVME_LANES_RULE, chassis_limits, free_bays, group_power_draw, used_lanes
+from wizard.engine.compute.chassis import (
+    NVME_LANES_RULE,
+    PoolBays,
+    chassis_limits,
+    free_bays_by_pool,
+    group_power_draw,
+    pools_share_free_bays,
+    used_lanes,
+)
 from wizard.engine.compute.memory import is_supported_population, larger_memory_sets, rated_mts
 from wizard.engine.gpu.installed import fullest_nodes
 from wizard.engine.requirements.context import Context
 from wizard.engine.requirements.design_standard import NO_LIMITS, enforced_limits
+from wizard.model.labels.names import join_texts
 from wizard.model.parts.catalogue import ConfiguredPlatform
 from wizard.model.parts.node_group import NodeGroup, total_count
 from wizard.model.results.findings import Finding
+from wizard.model.results.pools import with_pool_name
 from wizard.model.values.judgement import Level
 from wizard.model.values.text import Text
 
@@ -144,24 +154,29 @@ def _describe_drive_bays(cluster: ResolvedCluster, context: Context) -> Text | N
         if free > 0:
             return Text("The storage system has {n:free bay|free bays}.", n=free)
         return Text("The storage system’s bays are full: adding capacity means a second system.")
-    if group.chassis is None or not group.pools or cluster.shape.storage is StorageKind.SINGLE:
+    pools = free_bays_by_pool(group)
+    if not pools or cluster.shape.storage is StorageKind.SINGLE:
         return None
-    if not group.chassis.part.has_known_bays:
-        return None
-    largest_pool = max(group.pools, key=lambda pool: pool.raw_bytes)
-    drive = largest_pool.drives[-1].part
-    free = free_bays(group.chassis.part, group, drive)
-    if free and drive.kind == "nvme":
+    sentences = [with_pool_name(bays.pool, _describe_pool_bays(bays, cluster, context)) for bays in pools]
+    if len(sentences) == 1:
+        return sentences[0]
+    text = join_texts(sentences, " ")
+    if pools_share_free_bays(group):
+        return Text("{bays} The two pools share free bays, so these numbers do not add up.", bays=text)
+    return text
+
+
+def _describe_pool_bays(bays: PoolBays, cluster: ResolvedCluster, context: Context) -> Text:
+    group = cluster.kinds[0].group
+    free = bays.free
+    if free and bays.drive.kind == "nvme" and group.chassis is not None:
         per_drive = context.rules.whole(NVME_LANES_RULE)
         lanes = chassis_limits(group.chassis.part, group.sockets or 1).lanes - used_lanes(group, per_drive)
         free = max(0, min(free, lanes // per_drive))
         if not free:
             return Text("No PCIe lanes are left for the free bays: no NVMe drives can be added.")
     if free:
-        return Text(
-            "Each node has {n:free bay|free bays} for more drives of the same type.",
-            n=free,
-        )
+        return Text("Each node has {n:free bay|free bays} for more drives of the same type.", n=free)
     if _at_node_limit(cluster, context):
         return Text("The drive bays are full: adding capacity means replacing the drives.")
     return Text("The drive bays are full: adding capacity means adding nodes.")

@@ -8,12 +8,14 @@ from typing import TYPE_CHECKING
 from wizard.engine.pipeline.existing_servers import (
     with_retained_servers_checked,
 )
+from wizard.engine.pipeline.hard_disk_saving import MEDIUM_KEY
 from wizard.engine.pipeline.reasons import with_offered_reasons
 from wizard.engine.requirements.context import Context
 from wizard.engine.requirements.design_standard import subscription_level
 from wizard.engine.search.first_limit import with_first_limit
 from wizard.engine.storage.findings import ASSUMED_LOSS_KEY
 from wizard.model.inputs.project import Project
+from wizard.model.labels.names import join_texts
 from wizard.model.results.assessment import Assessment, Assumption
 from wizard.model.results.design import Design
 from wizard.model.results.existing import ExistingAssessment
@@ -35,6 +37,7 @@ def complete_assessment(
     assessment = _without_unused_subscription_level(assessment)
     assessment = _with_yielded_rpo(assessment, context.rules)
     assessment = _with_assumed_backup_copy(assessment)
+    assessment = _with_reason_for_flash(assessment)
     return replace(assessment, rule_sources=_collect_rule_sources(assessment, context.rules))
 
 
@@ -87,6 +90,23 @@ def _with_assumed_backup_copy(assessment: Assessment) -> Assessment:
         return assessment
     text = Text("A backup server at the second site keeps an off-site copy.")
     return replace(assessment, assumptions=(*assessment.assumptions, Assumption("backup.offsite", "one-way", text)))
+
+
+def _with_reason_for_flash(assessment: Assessment) -> Assessment:
+    """Add to the assumption that hard disks are fast enough why the offered design uses flash nevertheless."""
+    if assessment.chosen is None:
+        return assessment
+    reasons: list[Text] = []
+    for cluster in assessment.chosen.clusters:
+        reasons += (reason.text for reason in cluster.design.reasons if reason.subject == "storage")
+    if not reasons:
+        return assessment
+    assumptions = list(assessment.assumptions)
+    for index, assumption in enumerate(assumptions):
+        if assumption.key == MEDIUM_KEY and assumption.value == "disk":
+            text = join_texts((assumption.text, *dict.fromkeys(reasons)), " ")
+            assumptions[index] = replace(assumption, text=text)
+    return replace(assessment, assumptions=tuple(assumptions))
 
 
 def _has_assumed_data_loss(design: Design) -> bool:

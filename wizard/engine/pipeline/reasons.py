@@ -7,6 +7,7 @@ from dataclasses import replace
 from wizard.engine.requirements.cluster_requests import requests_of
 from wizard.engine.requirements.context import Context
 from wizard.engine.search.node_reasons import describe_fit, with_rebuild_named
+from wizard.engine.search.storage_reasons import flash_reason
 from wizard.engine.search.topology_reasons import fleet_reason, topology_reason, with_cluster_reasons
 from wizard.model.results.assessment import Assessment
 from wizard.model.results.design import Design
@@ -33,7 +34,8 @@ def with_offered_reasons(assessment: Assessment, context: Context) -> Assessment
         request = requests[index]
         topology = topology_reason(cluster, request.answers, context.rules, is_searched=False)
         nodes = _given_nodes_reason(cluster, request.context_in(context))
-        return (topology,) if nodes is None else (topology, nodes)
+        flash = flash_reason(cluster, request.answers, context.rules, is_searched=False)
+        return tuple(reason for reason in (topology, nodes, flash) if reason is not None)
 
     explained = with_cluster_reasons(chosen, reasons_of)
     if explained.per_site and not explained.reasons:

@@ -45,7 +45,7 @@ def replicated_figures(
     omitted = "ceph.capacity.spare_hosts" if shape.sites > 1 else None
     sizes = {field: results[f"storage.{field}"] for field in _FIELDS.values()}
     record = _ceph_storage(pool, cluster, capacity, ledger, needed_bytes=needed, **sizes)
-    return record, tuple(finding for finding in capacity.findings if finding.rule != omitted)
+    return record, _findings_without(omitted, capacity, pool)
 
 
 def shared_figures(
@@ -97,7 +97,15 @@ def shared_figures(
             record, kind=ERASURE_KIND, copies=chunks.total, min_size=chunks.min_size, erasure=chunks.profile
         )
     # The cluster's violations report a single coding chunk.
-    return record, tuple(finding for finding in capacity.findings if finding.rule != "ceph.capacity.min_coding")
+    return record, _findings_without("ceph.capacity.min_coding", capacity, pool)
+
+
+def _findings_without(rule: str | None, capacity: CephCapacity, pool: ClusterPool) -> tuple[Finding, ...]:
+    omitted = {rule}
+    if pool.disks_per_database_drive > 1:
+        # The capacity counts the disks behind a database SSD as one drive. Their share of a node has its own rule.
+        omitted.add("ceph.capacity.osd_share_of_host")
+    return tuple(finding for finding in capacity.findings if finding.rule not in omitted)
 
 
 def _ceph_storage(
@@ -106,6 +114,10 @@ def _ceph_storage(
     hosts_by_osd_count: Counter[int] = Counter()
     for machines, drives in pool.members:
         hosts_by_osd_count[drives.drive_count] += machines
+    limited_by = capacity.limited_by
+    if pool.disks_per_database_drive > 1:
+        text = Text("{limit}; the hard disks that share a database SSD count as one drive")
+        limited_by = text.filled(limit=limited_by)
     return Storage(
         kind="ceph-replicated",
         copies=cluster.shape.copies,
@@ -115,5 +127,5 @@ def _ceph_storage(
         nominal_bytes=sizes["nominal_bytes"],
         usable_bytes=sizes["usable_bytes"],
         needed_bytes=sizes["needed_bytes"],
-        limited_by=capacity.limited_by,
+        limited_by=limited_by,
     )

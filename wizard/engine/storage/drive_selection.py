@@ -28,6 +28,8 @@ from wizard.model.parts.node_group import Drives, PoolLayout, StorageMedium
 from wizard.model.values.rulebook import Rulebook
 from wizard.model.values.units import ceil_div, ceil_exact, find_smallest
 
+DATABASE_DRIVES_RULE = "ceph.db_drives_minimum"
+
 SPECIAL_DEVICE_FORMULA = Formula("ceil(data * metadata / fill)")
 """Metadata of full volumes, with the same free headroom as the pool [bytes]."""
 
@@ -369,13 +371,17 @@ def _ceph_pools(request: PoolRequest, drive: Drive) -> Iterator[DrivePool]:
         return
     limits = context.limits if request.medium == "flash" else NO_LIMITS
     max_drives = min(request.max_drives, limits.max_osds or request.max_drives)
-    for database, disks in _database_drive_options(drive, context):
-        if request.exact_drives:
-            base_groups = request.min_groups(disks)
-        else:
-            base_groups = _min_osds_per_node(shape.nodes, context.rules)
-        osds_for_demand = max(osds_for_rebuild, request.min_drives(drive), osds_for_iops)
-        min_groups = max(limits.min_osds, base_groups, ceil_div(osds_for_demand, disks))
+    base_osds = request.exact_drives or _min_osds_per_node(shape.nodes, context.rules)
+    options = list(_database_drive_options(drive, context))
+    shared = [(database, disks) for database, disks in options if disks > 1]
+    if shared and not request.exact_drives:
+        # An SSD for each hard disk wastes bays. Only a pinned number of disks, such as five, may need that.
+        options = shared
+    for database, disks in options:
+        osds = max(base_osds, osds_for_rebuild, request.min_drives(drive), osds_for_iops)
+        min_groups = max(limits.min_osds, ceil_div(osds, disks))
+        if disks > 1:
+            min_groups = max(min_groups, context.rules.whole(DATABASE_DRIVES_RULE))
 
         # OSDs that share a database drive fail together, so they count as one OSD for capacity.
         capacity_of = partial(_ceph_capacity, shape, disks * drive.bytes, context.demand.coded.data, context.rules)

@@ -1,4 +1,4 @@
-"""Why a design has its topology and its number of nodes, in the customer's terms."""
+"""Why a design has its topology, its number of nodes and its drives, in the customer's terms."""
 
 from __future__ import annotations
 
@@ -7,7 +7,7 @@ from typing import Literal
 
 from wizard.model.values.text import Text
 
-ReasonSubject = Literal["topology", "nodes"]
+ReasonSubject = Literal["topology", "nodes", "storage"]
 ReasonCause = Literal["requirement", "assumption", "standard", "price", "specified"]
 
 

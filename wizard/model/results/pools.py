@@ -74,6 +74,11 @@ class Storage:
         return self.kind.startswith("ceph")
 
     @property
+    def has_hard_disks(self) -> bool:
+        """Whether any of the pools is built from hard disks."""
+        return any(drive_medium(stated_medium(pool)) == "disk" for pool in self.pools)
+
+    @property
     def erasure_profile(self) -> str | None:
         """The profile, if any of the pools is erasure-coded."""
         return next((pool.erasure for pool in (self, *self.pools) if pool.erasure), None)
@@ -164,11 +169,10 @@ def pool_sizes(storage: Storage) -> tuple[PoolSize, ...]:
     """Return the size of each pool for comparison with another design; even an only pool has its medium."""
     if len(storage.pools) > 1:
         return tuple(PoolSize(pool.medium, pool.usable_bytes, pool.needed_bytes) for pool in stated_pools(storage))
-    on_hard_disks = any(drive_medium(stated_medium(pool)) == "disk" for pool in storage.pools)
     medium: PoolMedium = "flash"
     if storage.existing:
         medium = "existing"
-    elif on_hard_disks:
+    elif storage.has_hard_disks:
         medium = "disk"
     return (PoolSize(_CODED_MEDIA[medium] if storage.erasure else medium, storage.usable_bytes, storage.needed_bytes),)
 
