@@ -260,3 +260,52 @@ def test_the_rows_add_up_and_an_unchanged_project_has_none(names):
     assert sum(change.net for change in offer.changes) == difference
     assert sum(change.net for change in offer.change_summary) == difference
     assert rows(offer) == rows(offer_of(project, "internal"))
+
+
+def test_a_subscription_that_moves_to_the_customers_machine_is_no_change():
+    page_1 = opening(deal_of(30).send().answer({"backup.target": "existing"}))
+    assert page_1["Backup server"] == "Not included"
+    assert "Subscriptions" not in page_1
+    assert "Proxmox Backup Server" not in page_1
+
+
+def charges_of(offer):
+    """Yield the name of each charged item, and that of the servers that it belongs to."""
+    roles = {"compute": "Nodes", "backup": "Backup server"}
+    for line in offer.lines:
+        if line.counted and line.net:
+            yield str(line.text)
+            yield roles.get(line.server.role, "") if line.server else line.group.title()
+
+
+@pytest.mark.parametrize(
+    "change",
+    [
+        {"backup.target": "existing"},
+        {"backup.target": "hosted"},
+        {"backup.offsite": "one-way"},
+        {"workload.groups.0.cluster": "Office", "workload.groups.1": servers(10, name="Lab", cluster="Lab")},
+    ],
+)
+@pytest.mark.parametrize("is_reversed", [False, True])
+def test_no_row_calls_something_not_included_that_the_same_revision_charges(change, is_reversed):
+    plain = deal_of(30)
+    changed = deal_of(30).answer(change)
+    first, second = (changed, plain) if is_reversed else (plain, changed)
+    sent = first.offer
+    revisions = first.send().project.revisions
+    offer = changes_of(Deal(second.project.model_copy(update={"revisions": revisions})))
+    for label, before, after, _ in rows(offer, "summary"):
+        for side, version in ((before, sent), (after, offer)):
+            subjects = re.findall(r"([^;]+): Not included", side) or [label] * (side == "Not included")
+            for subject in subjects:
+                name = subject.partition(" (")[0].strip()
+                assert not [charge for charge in charges_of(version) if charge.startswith(name)], label
+
+
+def test_the_details_name_the_rack_space_and_the_power_that_a_further_node_needs():
+    deal = deal_of(25).send()
+    units = deal.design.power.rack_units
+    details = {label: (before, after) for label, before, after, _ in rows(changes_of(deal.plus("nodes_per_site")))}
+    assert details["Space"] == (f"{units} rack units", f"{deal.design.power.rack_units} rack units")
+    assert "Power and cooling" in details

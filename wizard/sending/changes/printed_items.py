@@ -16,6 +16,7 @@ from wizard.model.values.money import ZERO
 from wizard.model.values.text import Text
 from wizard.offer.items.item_titles import title_on_bill
 from wizard.offer.items.position_edits import standard_service_title
+from wizard.persistence.catalogues import bundled_catalogue
 from wizard.sending.changes.printed_rows import Cell, PrintedRow, PrintedRows, RowGroup
 from wizard.sending.changes.printed_servers import server_cells
 from wizard.sending.changes.printed_sites import PrintedSite, PrintedSites
@@ -39,7 +40,9 @@ _SERVER_LABELS: Final = {
 
 def item_rows(offer: Offer, sites: PrintedSites) -> PrintedRows:
     """Return a row for each kind of server, and for each other hardware, subscription, item and the discount."""
-    parts = offer.design.configuration.parts()
+    # The configuration lacks the subscription of a backup server that the customer provides.
+    subscriptions = {part.id: part for part in bundled_catalogue().subscriptions}
+    parts = subscriptions | dict(offer.design.configuration.parts())
     lines_by_key: dict[tuple[Hashable, ...], list[OfferLine]] = {}
     servers: dict[Hashable, list[ServerType]] = {}
     for line in offer.lines:
@@ -63,8 +66,21 @@ def item_rows(offer: Offer, sites: PrintedSites) -> PrintedRows:
             row.cells["on request"] = Cell(Text("on request"))
         row.net = sum((_net_over_term(line, offer.years) for line in lines if line.counted), ZERO)
         row.optional_net = sum((line.net for line in lines if not line.counted), ZERO)
+        row.subject = _subject_of(lines[0], site)
         rows[key] = row
     return rows | dict(_discount_rows(offer))
+
+
+def _subject_of(line: OfferLine, site: PrintedSite) -> Hashable:
+    """Return what a line sells, as broadly as the label of its row can be understood."""
+    if not line.counted:
+        return None
+    title = str(item_label(line))
+    if line.group == "subscriptions":
+        return next((product for product in _PRODUCTS.values() if product in title), title)
+    if line.own or line.group == LICENCE_HEADING:
+        return title
+    return site.key, line.group, line.is_upgrade
 
 
 def _net_over_term(line: OfferLine, years: int) -> Decimal:

@@ -14,6 +14,8 @@ from wizard.model.values.money import ZERO
 from wizard.model.values.text import Text
 
 NOT_INCLUDED: Final = Text("Not included")
+_NEW_ITEM: Final = Text("New item")
+_REMOVED_ITEM: Final = Text("Item removed")
 REPRICED: Final = Text("The same, at a new price")
 Weight = Literal["main", "context", "detail", "minor"]
 """A ``main`` cell is a row's headline, and a ``context`` one accompanies it. A ``detail`` is shown only if it differs.
@@ -66,6 +68,8 @@ class PrintedRow:
     """The days of a service."""
     servers: int = 0
     """The number of new servers."""
+    subject: Hashable = None
+    """What the total pays for with this row, such as nodes. Other rows may pay for the same."""
 
 
 PrintedRows = dict[Hashable, PrintedRow]
@@ -223,4 +227,16 @@ def _join_cells(row: PrintedRow | None, names: list[str]) -> Text | None:
 
 def paired_rows(before: PrintedRows, after: PrintedRows) -> list[RowPair]:
     """Return each row of either offer with its counterpart, in the draft's order."""
-    return [RowPair(before.get(key), after.get(key)) for key in after | before]
+    old_subjects = {row.subject for row in before.values()} - {None}
+    new_subjects = {row.subject for row in after.values()} - {None}
+    pairs = []
+    for key in after | before:
+        old = before.get(key)
+        new = after.get(key)
+        # “Not included” would be false of an offer that sells the same thing in another row.
+        if old is None and new is not None and new.subject in old_subjects:
+            new = replace(new, if_missing=_NEW_ITEM)
+        if new is None and old is not None and old.subject in new_subjects:
+            old = replace(old, if_missing=_REMOVED_ITEM)
+        pairs.append(RowPair(old, new))
+    return pairs

@@ -10,12 +10,14 @@ from typing import Final
 from wizard.choices.results.fact_changes import worse_facts
 from wizard.documents.package_price import PACKAGE_TITLE
 from wizard.documents.wording.formatting import MAX_SENTENCE_LENGTH
+from wizard.documents.wording.locations import POWER_TITLE, SPACE_TITLE
 from wizard.flow.offers import make_offer
 from wizard.flow.sizing import bundled_sizer
 from wizard.flow.spare_growth import with_spare_growth
 from wizard.model.inputs.project import Project, Revision
 from wizard.model.inputs.revisions import project_as_sent, without_revisions
 from wizard.model.results.backup import BackupDesign
+from wizard.model.results.design import Design
 from wizard.model.sales.conditions import SUBJECT_LABELS
 from wizard.model.sales.offer import Offer, OfferChange
 from wizard.model.sales.offer_facts import offer_facts
@@ -119,6 +121,8 @@ def _compare(old: Offer, new: Offer, sent: Revision, *, has_remedies: bool) -> R
     details = [pair.shortened(MAX_SENTENCE_LENGTH).in_full() for pair in changed_statements]
     slower = [] if old.design.is_rebuilt else list(_slower_restore(old.design.backup, new.design.backup))
     details += slower
+    if not old.design.is_rebuilt:
+        details += _higher_site_needs(old.design, new.design)
     details += (pair.in_full() for pair in changed_items)
     if not hides_amounts and (rest := new.total_net - sent.total_net - sum(pair.net for pair in changed_items)):
         # A rebuilt revision may lack the prices of its items, as in a file that a customer was sent.
@@ -191,6 +195,17 @@ def _slower_restore(old: BackupDesign | None, new: BackupDesign | None) -> Itera
         before = Text("{time:minutes}", time=old.restore_all_minutes)
         after = Text("{time:minutes}", time=new.restore_all_minutes)
         yield ChangedRow("fact", Text("Full restore"), before, after, (after,))
+
+
+def _higher_site_needs(old: Design, new: Design) -> Iterator[ChangedRow]:
+    """Yield the rack space and the power, where the customer must provide more than the sent revision asked for."""
+    needs = (
+        (SPACE_TITLE, Text("{n:rack unit|rack units}"), old.power.rack_units, new.power.rack_units),
+        (POWER_TITLE, Text("Up to {n:number}\u00a0W"), old.power.maximum_watts, new.power.maximum_watts),
+    )
+    for label, text, before, after in needs:
+        if after > before:
+            yield ChangedRow("fact", label, text.filled(n=before), text.filled(n=after), (text.filled(n=after),))
 
 
 def _is_complete_in_brief(pair: RowPair) -> bool:

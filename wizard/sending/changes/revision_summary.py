@@ -68,10 +68,12 @@ def _group_row(group: RowGroup, members: Sequence[RowPair], whole_group: Sequenc
     if group == SERVICES and all(row.days for row in (*old, *new)):
         return _services_row(old, new, described)
     if not (old and new) or len(described) > _MAX_NAMED_ROWS or group == BRANCHES:
-        after = _contents(new)
-        if str(after) == str(_contents(old)):
+        missing = members[0].row.if_missing
+        before = _contents(old) if old else missing
+        after = _contents(new) if new else missing
+        if str(after) == str(before):
             after = Text("The same number, with other models or parts")
-        return ChangedRow("item", group.label, _contents(old), after, (after,))
+        return ChangedRow("item", group.label, before, after, (after,))
     return _listed_row(group, described, has_new_prices=len(described) < len(members))
 
 
@@ -125,14 +127,12 @@ def _listed_row(group: RowGroup, described: Sequence[RowPair], *, has_new_prices
         news += row.news
     if has_new_prices:
         after.append(Text("the rest at new prices"))
-    old = join_texts(before, "; ") if before else NOT_INCLUDED
+    old = join_texts(before, "; ") if before else Text("Without these items")
     return ChangedRow("item", group.label, old, join_texts(after, "; "), tuple(news))
 
 
 def _contents(rows: Sequence[PrintedRow]) -> Text:
     """Return what some rows sell, such as “1 node and 1 backup server”."""
-    if not rows:
-        return NOT_INCLUDED
     if all(row.days for row in rows):
         return _count_days(rows)
     if rows[0].group == BRANCHES:
