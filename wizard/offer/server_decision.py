@@ -7,6 +7,7 @@ from datetime import date
 
 from wizard.engine.existing_servers.extension import describe_cluster_additions
 from wizard.model.inputs.project import Project
+from wizard.model.inputs.spare_server import spare_role
 from wizard.model.labels.names import abbreviate_names, join_texts, join_with_and
 from wizard.model.parts.node_group import existing_servers_of
 from wizard.model.parts.servers import Server
@@ -139,8 +140,14 @@ def _describe_replacing(project: Project, verdict: ExistingAssessment | None, on
     elif reasons:
         one = Text("Your server is {why}, so we replace it.")
         several = Text("Your {n:server|servers} are {why}, so we replace them.")
+    elif spare_role(project) is not None:  # One of them takes the backups or a vote, so it is part of the offer.
+        one = Text("This offer is for new hardware; your existing server will no longer run VMs.")
+        several = Text(
+            "This offer is for new servers; your {n:existing server|existing servers} will no longer run VMs."
+        )
     else:
-        return Text("We replace {servers}.", servers=_name_servers(estate.hosts))
+        one = Text("This offer is for new hardware; your existing server is not part of it.")
+        several = Text("This offer is for new servers; your {n:existing server|existing servers} are not part of it.")
     text = one if estate.hosts == 1 else several
     return text.filled(n=estate.hosts, capacity=capacity, why=join_with_and(reasons) if reasons else None)
 

@@ -48,7 +48,7 @@ def test_a_protocol_is_assumed_until_its_row_is_changed():
     assert "so we assume Fibre Channel" in text
     assert "Free ports on your Fibre Channel switches" in text
     assert "× 8 to 32 Gbit/s FC" in text
-    assert "We replace your 3 servers" in text
+    assert "This offer is for new servers; your 3 existing servers are not part of it." in text
     [array] = with_equipment_row(deal.project, {"redundant": False}, STORAGE_PATH, 0).existing.storage
     assert not array.is_kind_assumed
 
