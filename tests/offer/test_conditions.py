@@ -1,15 +1,18 @@
 """What an offer's price is based on, after answers and in later revisions."""
 
+import random
 import re
 from dataclasses import replace
 
 import pytest
 
 from tests.support.deals import SIZER, deal_of
-from tests.support.documents.condition_laws import migration_needs_are_told, table_of
+from tests.support.documents.condition_laws import migration_needs_are_told, table_of, wrong_figures
 from tests.support.documents.example_documents import document_texts
 from tests.support.features import HOST
 from tests.support.prices.purchases import with_orderable_parts
+from tests.support.property_runs import example_count
+from wizard.choices.design.assumption_choices import open_assumptions
 from wizard.documents.offer.document import offer_document
 from wizard.model.sales.offer_facts import offer_facts
 from wizard.model.values.text import ENGLISH
@@ -141,3 +144,49 @@ def test_no_calculation_says_that_licences_which_move_are_bought(has_hosts):
     of_purchases = [title for title in titles if "with Software Assurance" not in title]
     assert len(of_purchases) == 2
     assert all(("if none of today’s" in title) is has_hosts for title in of_purchases)
+
+
+PEAK = {"cpu_percent": 10, "statistic": "peak", "days": 30}
+
+
+def test_a_changed_rule_for_growth_is_the_growth_that_the_conditions_state():
+    conditions = conditions_of(deal_of(30, rules={"default.growth_percent": 15}))
+    assert "Assumed growth for 3 years: 15 % a year." in conditions
+    assert "today’s VMs" not in conditions
+
+
+def test_a_measured_load_replaces_the_assumed_ratio():
+    deal = deal_of(30, workload__size_by="measured", workload__groups__0__measured=PEAK)
+    assert "The cores are sized for the measured CPU load, which gives 7.69 vCPUs per core." in conditions_of(deal)
+    assert "4 vCPUs" not in conditions_of(deal)
+    assert "Load" not in [str(question.subject) for question in open_assumptions(deal.offer)]
+
+
+def test_the_assumed_ratio_names_the_vms_that_it_applies_to():
+    deal = deal_of(30, "branches", workload__size_by="measured", workload__groups__0__measured=PEAK)
+    assert "which gives 4 to 7.69 vCPUs per core" in conditions_of(deal)
+    assert "We assume 4 vCPUs per core for the VMs without a measurement" in conditions_of(deal)
+
+
+def with_seeded_basis(seed):
+    """Return a deal with defaults, house rules or a measured load."""
+    dice = random.Random(seed)
+    rules = {
+        "default.growth_percent": dice.choice((5, 15)),
+        "default.years": dice.choice((2, 5)),
+        "default.vcpus_per_core": dice.choice((2, 3, 6)),
+        "default.iops": dice.choice((20, 200)),
+        "default.change_percent": dice.choice((1, 8)),
+        "default.keep_daily": dice.choice((3, 14)),
+    }
+    answers = {"rules": {name: value for name, value in rules.items() if seed % 3 and dice.random() < 0.7}}
+    if seed % 2:
+        answers["workload__size_by"] = dice.choice(("measured", "allocated"))
+        answers["workload__groups__0__measured"] = PEAK | {"cpu_percent": dice.choice((5, 15, 60))}
+    return deal_of(dice.randint(4, 60), *dice.choice(((), (), ("branches",), ("standby",))), **answers)
+
+
+@pytest.mark.parametrize("seed", range(example_count(12)))
+def test_every_figure_in_the_conditions_is_that_of_the_design(seed):
+    deal = with_seeded_basis(seed)
+    assert list(wrong_figures(deal, deal.offer, ENGLISH, {})) == []

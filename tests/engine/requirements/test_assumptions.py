@@ -104,6 +104,12 @@ CASES = [
         with_groups(group(), group()),
     ),
     (
+        "workload.vcpus_per_core",
+        "Where no CPU load is measured, 4 vCPUs per physical core are assumed.",
+        with_workload(size_by="measured", groups=[group(measured={"cpu_percent": 10})]),
+        with_workload(groups=[group(measured={"cpu_percent": 10})]),
+    ),
+    (
         "workload.reserve_percent",
         "A reserve of 30 % is added to the measured usage.",
         with_groups(MEASURED_GROUP, size_by="measured"),

@@ -1,5 +1,6 @@
 """What holds for the table of conditions. A fact is told if the table changes when that fact alone is changed."""
 
+import re
 from dataclasses import replace
 
 from tests.support.days import DAY
@@ -93,7 +94,47 @@ def migration_needs_are_told(deal, offer, language, files):
                 yield text
 
 
+def wrong_figures(deal, offer, language, files):
+    """Compare each figure of the workload and the backup with the inputs of the design's own calculations."""
+    statements = " ".join(" ".join(str(condition.statement).split()) for condition in offer.conditions)
+    clusters = [cluster.design for cluster in deal.design.clusters]
+    calculations = [*deal.assessment.calculations, *deal.design.calculations]
+    calculations += (calculation for cluster in clusters for calculation in cluster.calculations)
+
+    def used(key, name, factor=1):
+        found = (entry.inputs[name] for entry in calculations if key in entry.key and name in entry.inputs)
+        return {round(float(value * factor), 2) for value in found}
+
+    def stated(pattern):
+        return {float(number) for match in re.finditer(pattern, statements) for number in match.groups() if number}
+
+    ratios = used("cores_needed", "ratio")
+    default_ratio = used("demand.vcpus_per_core", "ratio") or ratios
+    growth = used("demand.", "growth", 100)
+    figures = {
+        r"gives ([\d.]+)(?: to ([\d.]+))? vCPU": ratios,
+        r"assume ([\d.]+) vCPUs? per core(?! for the VMs without a measurement)": ratios,
+        r"([\d.]+) vCPUs? per core for the VMs without a measurement": default_ratio,
+        r"([\d.]+) % a year": growth,
+        r"growth for (\d+) year": used("demand.", "years"),
+        r"([\d.]+):1 compression": used("backup.", "compression"),
+        r"([\d.]+) % daily change": used("backup.", "change", 100),
+    }
+    for pattern, values in figures.items():
+        if not stated(pattern) <= values:
+            yield f"{stated(pattern)} instead of {values} in {pattern}"
+    if "covers today’s VMs" in statements and any(growth):
+        yield "growth is planned"
+    if deal.project.workload.vcpus_per_core is None and "per core" not in statements:
+        yield "no ratio"
+    backup = deal.design.backup
+    kept = stated(r"(\d+) daily and (\d+) weekly")
+    if kept and backup and backup.retention and kept != set(map(float, re.findall(r"\d+", str(backup.retention)))):
+        yield f"{kept} instead of {backup.retention}"
+
+
 LAWS = (
+    wrong_figures,
     migration_needs_are_told,
     every_trade_off_is_told,
     the_licences_at_risk_are_told,

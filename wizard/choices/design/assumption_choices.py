@@ -17,6 +17,7 @@ from wizard.model.inputs.project import Project
 from wizard.model.labels.field_table import FIELDS
 from wizard.model.results.change_pricing import Change, ChangePricer, PricedChange
 from wizard.model.results.design import Design
+from wizard.model.results.sizing_basis import core_basis
 from wizard.model.sales.offer import Offer, default_solution
 from wizard.model.values.money import ZERO
 from wizard.model.values.text import Text
@@ -52,8 +53,9 @@ def open_assumptions(offer: Offer) -> list[OpenAssumption]:
         questions += _ask_licences(offer)
     if GROWTH_KEY in keys:
         questions.append(_ask_growth(offer, Fraction(assumed[_GROWTH_PATH])))
-    if LOAD_KEY in keys and _RATIO_PATH in assumed:
-        questions.append(_ask_load(offer, Fraction(assumed[_RATIO_PATH])))
+    cores = core_basis(offer.assessment, offer.design)
+    if LOAD_KEY in keys and cores is not None and cores.default is not None:
+        questions.append(_ask_load(offer, cores.default))
     if RETENTION_KEY in keys:
         questions.append(_ask_retention(offer))
     return questions

@@ -14,6 +14,7 @@ from wizard.model.parts.port_types import TWO_CONNECTOR_GBPS
 from wizard.model.results.assessment import Assumption
 from wizard.model.results.backup import describe_long_transfer
 from wizard.model.results.backup_facts import longest_site_restore_minutes
+from wizard.model.results.sizing_basis import CoreBasis, core_basis, describe_growth
 from wizard.model.sales.conditions import Condition
 from wizard.model.sales.offer import Offer
 from wizard.model.sales.offer_facts import offer_facts
@@ -63,18 +64,31 @@ def _workload(offer: Offer, assumed: _Assumed) -> Iterator[Condition]:
     if not (offer.assessment.demand.guests and offer.design.has_nodes):
         return
     if "workload.growth_percent_per_year" in assumed:
-        statement = Text("The sizing covers today’s VMs.")
-        if offer.project.workload.data_growth_percent_per_year:
-            statement = Text("The sizing covers today’s VMs, and the stated growth of their data.")
+        statement = describe_growth(offer.assessment) or Text("The sizing covers today’s VMs.")
         yield Condition(GROWTH_KEY, "workload", statement, Text("Growth beyond the headroom may need more hardware."))
-    loads = []
-    if (ratio := assumed.get("workload.vcpus_per_core")) is not None:
-        loads.append(Text("{n:vCPU|vCPUs} per core", n=Fraction(ratio.value)))
-    if (iops := assumed.get("workload.groups.iops")) is not None and iops.value != "unknown":
-        loads.append(Text("{n:number} IOPS per VM", n=Fraction(iops.value)))
-    if loads:
+    cores = core_basis(offer.assessment, offer.design)
+    if cores is not None and cores.is_measured:
+        statement = Text("The cores are sized for the measured CPU load, which gives {ratio}.", ratio=cores.text)
+        yield Condition("workload/measured-load", "workload", statement, Text("A higher load may need more cores."))
+    if loads := list(_assumed_loads(offer, cores, assumed)):
         statement = Text("We assume {loads}.", loads=join_with_and(loads))
         yield Condition(LOAD_KEY, "workload", statement, Text("Busy databases may need more."))
+
+
+def _assumed_loads(offer: Offer, cores: CoreBasis | None, assumed: _Assumed) -> Iterator[Text]:
+    """Yield the default loads, each with the VMs that it applies to unless these are all."""
+    if cores is not None and cores.default is not None:
+        ratio = Text("{n:vCPU|vCPUs} per core", n=cores.default)
+        if cores.is_measured:
+            ratio = Text("{ratio} for the VMs without a measurement", ratio=ratio)
+        elif cores.has_own_ratios:
+            ratio = Text("{ratio} for the VMs without a ratio of their own", ratio=ratio)
+        yield ratio
+    if (iops := assumed.get("workload.groups.iops")) is not None and iops.value != "unknown":
+        text = Text("{n:number} IOPS per VM")
+        if any(group.iops is not None for group in offer.project.workload.groups):
+            text = Text("{n:number} IOPS per VM where none are stated")
+        yield text.filled(n=Fraction(iops.value))
 
 
 def _backup(offer: Offer, assumed: _Assumed) -> Iterator[Condition]:

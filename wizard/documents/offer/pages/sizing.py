@@ -34,12 +34,11 @@ from wizard.model.results.assessment import Assessment
 from wizard.model.results.cabling import BMC_NETWORK
 from wizard.model.results.capacity_summary import CapacityRow, backup_row, capacity_rows, capacity_title
 from wizard.model.results.design import Design
-from wizard.model.results.loads import describe_growth_rates, fastest_growth, growth_parameters
 from wizard.model.results.pools import (
     UNSPECIFIED_STORAGE_NOTICE,
 )
 from wizard.model.results.ports import NetworkPorts, NodePorts, node_ports
-from wizard.model.results.sizing_basis import describe_backup_basis
+from wizard.model.results.sizing_basis import describe_backup_basis, describe_growth
 from wizard.model.results.sizing_steps import sizing_tables
 from wizard.model.results.sizing_table import SIZING_LEGEND, SIZING_TITLE, SizingTable
 from wizard.model.sales.offer import SPECIFIED_NOTICE, solution_title
@@ -111,18 +110,12 @@ def describe_basis(source: DocumentSource, *, with_headroom: bool = True) -> Ite
         yield Text("The sizing is based on the resources allocated to your VMs.")
     else:
         yield Text("The sizing is based on the measured usage of your VMs, plus a reserve.")
-    _, years = growth_parameters(assessment)
-    if not (years and fastest_growth(assessment)):
-        text = Text("No growth is planned.")
-        if with_headroom and (percent := source.offer.spare_growth_percent):
-            text = Text("No growth is planned; the hardware has headroom for {n} % more VMs and data.", n=percent)
-        yield text
-        return
-    is_assumed = any(assumption.key == "workload.growth_percent_per_year" for assumption in assessment.assumptions)
-    text = Text("Planned growth for {n:year|years}: {rates}.")
-    if is_assumed:
-        text = Text("Assumed growth for {n:year|years}: {rates}.")
-    yield text.filled(rates=describe_growth_rates(assessment), n=years)
+    if (growth := describe_growth(assessment)) is not None:
+        yield growth
+    elif with_headroom and (percent := source.offer.spare_growth_percent):
+        yield Text("No growth is planned; the hardware has headroom for {n} % more VMs and data.", n=percent)
+    else:
+        yield Text("No growth is planned.")
 
 
 def explain_choice(source: DocumentSource) -> Iterator[str]:

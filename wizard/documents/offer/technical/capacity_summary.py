@@ -11,6 +11,7 @@ from wizard.documents.offer.source import DocumentSource
 from wizard.documents.wording.formatting import NBSP
 from wizard.model.results.capacity_summary import CapacityRow, describe_deductions
 from wizard.model.results.loads import fastest_growth, growth_parameters
+from wizard.model.results.sizing_basis import core_basis
 from wizard.model.results.sizing_table import SizingColumn, SizingStep
 from wizard.model.values.scales import round_down
 from wizard.model.values.text import Text
@@ -78,16 +79,14 @@ def _describe_ratio(source: DocumentSource, column: SizingColumn) -> Iterator[Te
     today = next((step for step in column.steps if step.key == "today"), None)
     if column.resource != "cores" or today is None:
         return
-    assessment = source.offer.assessment
-    is_assumed = any(assumption.key == "workload.vcpus_per_core" for assumption in assessment.assumptions)
-    is_assumed = is_assumed and assessment.demand.reserve_percent is None  # Otherwise it follows from the load.
+    basis = core_basis(source.offer.assessment, source.offer.design)
     text = Text("{vcpus:vCPU|vCPUs} today, at {n:number} per core.")
-    if is_assumed:
+    if basis is not None and basis.is_assumed:
         text = Text("{vcpus:vCPU|vCPUs} today, at an assumed {n:number} per core.")
     if source.offer.has_assumed_sizes:
         text = Text("We assume {vcpus:vCPU|vCPUs} for today’s VMs, and {n:number} per core.")
     yield text.filled(vcpus=today.value * today.divisor, n=today.divisor)
-    if any(calculation.key == "demand.counted_vcpus" for calculation in assessment.calculations):
+    if basis is not None and basis.has_own_ratios:
         yield Text("The vCPUs of VMs with another ratio are converted to this one.")
 
 
