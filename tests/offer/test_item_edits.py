@@ -8,7 +8,6 @@ from tests.support.days import DAY
 from tests.support.offers.tiny_deals import (
     BOOT_DRIVES,
     CABLES,
-    CARD,
     CHASSIS,
     DRIVES,
     ESTIMATE,
@@ -121,9 +120,9 @@ def test_spares_for_all_sites_stay_at_the_first_one():
 
 
 def test_a_part_has_one_price_at_all_sites_even_if_it_serves_another_purpose():
-    project = entered(tiny_project("branches"), CARD, unit_net=333)
-    assert line_of(project, f"{CARD}#2").unit_net == 333
-    assert line_of(project, "backup/nic-1g-4").unit_net != 333
+    project = entered(tiny_project("branches"), CABLES, unit_net=333)
+    assert line_of(project, f"{CABLES}#2").unit_net == 333
+    assert line_of(project, "backup/cable-cat6a-10g-3m").unit_net != 333
 
 
 def test_a_site_with_a_price_of_its_own_keeps_its_terms_apart_until_they_are_reset():

@@ -1,9 +1,11 @@
 """An upgrade taken as an optional item keeps its kind, and a typed price makes it firm."""
 
+from dataclasses import replace
 from decimal import Decimal
 
 from tests.support.days import DAY
 from tests.support.deals import SIZER, deal_of
+from tests.support.engine.handful import catalogue_without_onboard_ports
 from wizard.choices.fixes.remedies import find_remedies
 from wizard.choices.fixes.remedy_table import REMEDY_RULES
 from wizard.flow.offers import make_offer
@@ -14,7 +16,7 @@ from wizard.offer.items.remedy_options import check_remedy_options, remedy_optio
 
 def trial_of(deal, key):
     rules = [rule for rule in REMEDY_RULES if rule.key == key]
-    [trial] = find_remedies(deal.project, deal.offer.topology, SIZER.size, DAY, rules)
+    [trial] = find_remedies(deal.project, deal.offer.topology, deal.sizer.size, DAY, rules)
     return trial
 
 
@@ -63,7 +65,8 @@ def test_one_server_is_offered_a_second():
 
 
 def test_servers_without_a_free_slot_get_a_second_card_in_another_model():
-    deal = deal_of(10, availability__rpo_minutes=15, preferences__topology="cluster-replicated")
+    sizer = replace(SIZER, catalogue=catalogue_without_onboard_ports())
+    deal = deal_of(10, sizer=sizer, availability__rpo_minutes=15, preferences__topology="cluster-replicated")
     trial = trial_of(deal, "cards")
     assert str(trial.remedy.title) == "Servers with a second network card"
     deal.apply(trial.applied_project)

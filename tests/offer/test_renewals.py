@@ -39,7 +39,7 @@ def words(text):
 
 def test_an_extension_renews_the_kept_nodes_for_its_term():
     offer = offer_of(renewal_project())
-    assert offer.total_net == 54_573 + 3 * 550 * 3
+    assert offer.total_net == 54_393 + 3 * 550 * 3
     assert renewals(offer) == [("pve-standard-1", 3, "1 March 2027 to 28 February 2030")]
     assert [row.product for row in offer.sized.not_renewed] == ["pbs"]
 

@@ -35,6 +35,7 @@ _FIELDS_WITH_BUNDLED_DEFAULT = (
     ("platforms", "edge"),
     ("platforms", "gpu_limits"),
     ("platforms", "onboard_ports"),
+    ("platforms", "module_sizes"),
     ("adapters", "one_speed"),
     ("subscriptions", "tickets"),
 )
@@ -114,15 +115,21 @@ def _with_bundled_classes(catalogue: Catalogue) -> Catalogue:
     bundled = bundled_catalogue().parts
     changed = _lists_with_maker_servers(catalogue)
     for name, field in _FIELDS_WITH_BUNDLED_DEFAULT:
-        parts = tuple(
-            part.model_copy(update={field: value})
-            if not getattr(part, field) and (value := getattr(bundled.get(part.id), field, None))
-            else part
-            for part in changed.get(name, catalogue.groups[name])
-        )
+        listed = changed.get(name, catalogue.groups[name])
+        parts = tuple(_with_bundled_value(part, bundled.get(part.id), field) for part in listed)
         if parts != catalogue.groups[name]:
             changed[name] = parts
     return catalogue.replaced(changed) if changed else catalogue
+
+
+def _with_bundled_value(part: Part, bundled: Part | None, field: str) -> Part:
+    value = getattr(bundled, field, None)
+    if getattr(part, field) or not value:
+        return part
+    # Nothing says that the seller's product has the ports of its class.
+    if field == "onboard_ports" and part.generic and part.sold_as:
+        return part
+    return part.model_copy(update={field: value})
 
 
 def _lists_with_maker_servers(catalogue: Catalogue) -> dict[str, tuple[Part, ...]]:

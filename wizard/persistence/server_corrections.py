@@ -41,6 +41,8 @@ def _corrected(server: Platform, model: Platform) -> Platform:
 
 
 def _is_unedited(server: Platform, field: str, earlier_values: list[Any]) -> bool:
+    if field in server.entered:
+        return False
     for value in earlier_values:
         earlier = Platform.model_validate(dict(server) | {field: value})
         if getattr(earlier, field) == getattr(server, field):

@@ -7,7 +7,7 @@ import pytest
 
 from tests.support.days import DAY
 from tests.support.engine.designs import design_for, design_from_catalogue, design_without_standard
-from tests.support.engine.handful import minimal_catalogue
+from tests.support.engine.handful import catalogue_without_onboard_ports, minimal_catalogue
 from tests.support.engine.projects import group, make_context, make_project
 from wizard.engine.assess import assess
 from wizard.engine.cluster.shape import StorageKind
@@ -128,7 +128,7 @@ def test_iscsi_uses_switches_if_nodes_exceed_array_ports(catalogue, rules):
 
 def test_new_switches_have_uplinks_to_the_existing_network(catalogue, rules):
     """Each switch with guest traffic has a billed uplink; a stretch cluster's switches reach the other site."""
-    ceph = assess_project(catalogue, rules).judged(Topology.HCI_CEPH).design
+    ceph = assess_project(catalogue_without_onboard_ports(), rules).judged(Topology.HCI_CEPH).design
     uplinks = Counter(run.start.device for run in ceph.cabling if run.network == "uplink")
     guest_switches = {run.end.device for run in ceph.cabling if run.network == "production"}
     assert uplinks == dict.fromkeys(guest_switches, 1)

@@ -139,8 +139,7 @@ def test_the_short_name_lists_the_bays(server):
     assert named_bays == [(bay.count, set(bay.interfaces), bay.form) for bay in server.bays]
 
 
-def test_a_product_class_has_no_ports_and_no_estimated_values():
+def test_a_product_class_has_no_estimated_values():
     for platform in PLATFORMS:
         if platform.generic:
-            assert not platform.onboard_ports, platform.id
             assert not platform.estimated, platform.id

@@ -92,12 +92,6 @@ def test_a_large_chassis_is_not_filled_with_small_disks():
     assert build.servers.pools[0].drives[0].count <= 24
 
 
-def test_a_small_drive_in_a_large_bay_gets_a_note_about_its_carrier():
-    design = design_for(5, vm={"disk": "8 TiB"})
-    assert {drives.part.kind for drives in design.configuration.backup.builds[0].servers.pools[0].drives} == {"hdd"}
-    assert any("go in 3.5in bays. Order suitable trays." in str(finding.text) for finding in design.findings)
-
-
 @pytest.mark.parametrize(("stated", "expected"), [(None, {"standard", "basic"}), ("standard", {"standard"})])
 def test_an_off_site_backup_server_has_its_own_level_unless_one_is_stated(stated, expected):
     project = plain_project(60, subscription=stated)

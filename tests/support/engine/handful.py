@@ -22,6 +22,17 @@ PART_IDS = {
 
 
 @cache  # the engine keeps its searches by the identity of the catalogue
+def without_onboard_ports(server):
+    return server.model_copy(update={"onboard_ports": ()})
+
+
+@cache
+def catalogue_without_onboard_ports() -> Catalogue:
+    """Return the bundled catalogue, in which every port takes a card."""
+    full = bundled_catalogue()
+    return full.replaced({"platforms": tuple(map(without_onboard_ports, full.platforms))})
+
+
 def minimal_catalogue(**overrides: tuple[str, ...]) -> Catalogue:
     """Return the bundled catalogue reduced to `PART_IDS` or `overrides`, keeping cables and subscriptions."""
     full = bundled_catalogue()
@@ -29,10 +40,11 @@ def minimal_catalogue(**overrides: tuple[str, ...]) -> Catalogue:
         name: tuple(part for part in getattr(full, name) if part.id in ids)
         for name, ids in {**PART_IDS, **overrides}.items()
     }
-    # The worked examples count a controller card.
+    # The worked examples count a controller card, and a card for each network.
     kept["platforms"] = tuple(
         part.model_copy(update={"sata_ports": 0}) if part.id == "sp6-1u-10n" else part for part in kept["platforms"]
     )
+    kept["platforms"] = tuple(map(without_onboard_ports, kept["platforms"]))
     # Without this cable, the 25 Gbit/s ports of the worked examples have only one speed.
     kept.setdefault("cables", tuple(cable for cable in full.cables if cable.connector != "SFP+"))
     return full.replaced({**full.groups, **kept})

@@ -101,7 +101,7 @@ BILLS = {
                     "nic-1g-4": 1,
                 },
             ),
-            (1, {**NODE, "ram-rdimm-32": 4, "nic-10g-2-t": 1, "nic-1g-4": 1, "cable-cat6a-10g-3m": 3}),
+            (1, {**NODE, "ram-rdimm-32": 4, "nic-1g-4": 1, "cable-cat6a-10g-3m": 3}),
             (2, {"sw-crs518": 2}),
             # At each site: the ports of two nodes, two between the switches, and one of each to the other site.
             # Corosync and each switch's uplink to the network there are copper.
@@ -231,8 +231,8 @@ FIGURES = {
         "compute.memory_after_failure_bytes": 2 * (after_kernel(192 * GIB) - 42 * GIB),
         # Two copies on two hosts per site: limited by a host that lost a drive, 90 % × 92 % × 99 % of 3 drives.
         "storage.usable_bytes": 9_445_033_481_521,
-        "power.typical_watts": 1249,
-        "power.maximum_watts": 1966,
+        "power.typical_watts": 1240,
+        "power.maximum_watts": 1952,
         "power.rack_units": 5 + 4,
         "quorum.votes": 5,
         "traffic.write_limit_bytes_per_second": 3_125_000_000,  # two ports of 25 Gbit/s carry each copy twice

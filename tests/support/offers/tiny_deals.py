@@ -45,7 +45,8 @@ ROOMS = {
 }
 
 DEALS = {
-    "server": {"availability": {"ha": False}, "backup": {"wanted": False}},
+    # The management network takes more ports than the board has, so this server has a card.
+    "server": {"availability": {"ha": False}, "backup": {"wanted": False}, "preferences": {"management_network": True}},
     "cluster": {},
     "tape": {"backup": {"tape": True}},
     "provider": {"availability": {"ha": False}, "backup": {"target": "hosted"}},

@@ -58,8 +58,8 @@ def request_rows(source: DocumentSource, device_terms: str = "") -> Iterator[Req
             words = source.bill_titles.item(line)
             place = "" if block.location else line_location(source, line)
             notes = [words.purpose, *source.bill_titles.support_terms(line), line.note]
-            if line.card_form is not None:
-                notes.insert(0, source.formatter.render(line.card_form))
+            if line.order_form is not None:
+                notes.insert(0, source.formatter.render(line.order_form))
             if line.article.promise is not None:
                 notes.append(source.formatter.render(line.article.promise))
             if line.article.machine:

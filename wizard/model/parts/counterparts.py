@@ -21,7 +21,7 @@ _WORD: Final = re.compile(r"[^\W\d_]+|\d+(?:\.\d+)?")
 _NUMBER_IN_NAME: Final = re.compile(r"\w[\w./+-]*\w")
 """“AS-2015CS-TNR” in “Barebone (AS-2015CS-TNR), 2U”."""
 _NOT_TECHNICAL: Final = frozenset(
-    (*Part.model_fields, "label", "needs_drive_cage", "edge", "one_speed", "grade", "onboard_ports")
+    (*Part.model_fields, "label", "needs_drive_cage", "edge", "one_speed", "grade", "onboard_ports", "module_sizes")
 )
 
 

@@ -29,6 +29,7 @@ FIELD_LABELS: Final[Mapping[str, Text]] = {
     "channels_per_socket": Text("Memory channels per socket"),
     "maximum_memory": Text("Maximum memory"),
     "largest_module": Text("Largest memory module"),
+    "module_sizes": Text("Memory module sizes"),
     "bays": Text("Drive bays"),
     "nvme_lanes": Text("PCIe lanes for drives and cards"),
     "pcie_slots": Text("PCIe slots"),

@@ -37,10 +37,11 @@ _MAY_BE_EMPTY: Final = (
     "gpu_limits",
     "profiles_gib",
     "onboard_ports",
+    "module_sizes",
     "estimated",
 )
 _MAY_BE_UNSET: Final = ("cpus", "cpu_watts")
-_SIZE_FIELDS: Final = ("maximum_memory", "largest_module", "size", "bytes", "native_bytes")
+_SIZE_FIELDS: Final = ("maximum_memory", "largest_module", "module_sizes", "size", "bytes", "native_bytes")
 _MAX_NUMBER: Final = 10**7
 _MAX_TEXT_LENGTH: Final = 300
 

@@ -142,6 +142,8 @@ def stated_fields(part: Part, row: PriceRow, *, narrows_slots: bool) -> dict[str
     if isinstance(part, Platform):
         fields["needs_drive_cage"] = described.is_built_to_order
         fields["server_maker"] = stated_server_maker(part, row)
+        if part.generic:  # A class is ordered with its onboard ports. Nothing says that this product has them.
+            fields["onboard_ports"] = ()
     stated = _stated_data(part, described)
     if isinstance(part, Platform):
         fields["bays"], is_stated = bays_of_product(part, row.text)

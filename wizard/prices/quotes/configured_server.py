@@ -152,7 +152,8 @@ def sketch_chassis(quote: ServerQuote, parts: Mapping[str, PartSketch | None], c
     stated_values = {name: value for name, value in values.items() if value}
     sketch = sketch.with_values({"vendor": "generic", **sketch.values, **stated_values, "name": quote.name or "-"})
     counted = [(part, row.count * describe_part(row.text).pieces) for row, part in recognised]
-    return _with_room_for(sketch.with_values({"needs_drive_cage": None, "largest_module": None}), counted, catalogue)
+    settled_by_quote = dict.fromkeys(("needs_drive_cage", "largest_module", "module_sizes"))
+    return _with_room_for(sketch.with_values(settled_by_quote), counted, catalogue)
 
 
 def _is_chassis(text: str, part: PartSketch | None) -> bool:

@@ -26,7 +26,9 @@ from wizard.ui.widgets.tab_order import set_visual_tab_order
 from wizard.ui.widgets.text_edits import LineEdit
 
 _SIZE_CODECS: Final = {
-    **dict.fromkeys(("maximum_memory", "largest_module", "size"), SizeCodec(binary=True, default_unit="GiB")),
+    **dict.fromkeys(
+        ("maximum_memory", "largest_module", "module_sizes", "size"), SizeCodec(binary=True, default_unit="GiB")
+    ),
     **dict.fromkeys(("bytes", "native_bytes"), SizeCodec()),
 }
 _TAPE_ACCESSORY: Final = "sas-cable"

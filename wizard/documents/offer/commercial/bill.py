@@ -461,8 +461,8 @@ def article_texts(source: DocumentSource, line: OfferLine) -> Iterator[str]:
     """Yield a bill line's included accessories, its support tickets, and its warranty or response time."""
     render = source.formatter.render
     article = line.article
-    if line.card_form is not None:
-        yield render(line.card_form)
+    if line.order_form is not None:
+        yield render(line.order_form)
     if article.contents:
         yield render(Text("Each server contains: {contents}", contents="; ".join(printed_contents(line, source.offer))))
     if article.includes:
