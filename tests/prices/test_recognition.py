@@ -244,3 +244,18 @@ def test_a_list_with_tildes_has_columns(tmp_path):
     path.write_text("1~EX-1~EPYC 8224P~690.00\n1~EX-2~EPYC 8124P~590.00\n", encoding="utf-8")
     mapping = PriceMapping(columns={"number": "B", "text": "C", "selling": "D"})
     assert import_price_list(path, bundled_catalogue(), DAY, (), mapping).report.taken == 2
+
+
+@pytest.mark.parametrize(
+    ("words", "sockets"),
+    [
+        ("2 sockets SP5", 2),
+        ("2-socket, SP5", 2),
+        ("two-socket SP5", 2),
+        ("2x CPU-Sockel SP5", 2),
+        ("1 socket SP5", 1),
+        ("Socket SP5, M.2 socket", None),
+    ],
+)
+def test_the_sockets_of_a_server_are_read_as_stated(words, sockets):
+    assert describe_part(f"Exempla X7625 2U server, {words}, 24x 2.5in NVMe", "Exempla").sockets == sockets

@@ -71,8 +71,9 @@ _RACK_UNITS = re.compile(r"\b(\d) ?(?:u|he)\b")
 """The height in “2u” or “1 he”."""
 _SOCKETS = re.compile(
     r"\b(\d) ?x ?(?:sp\d|am\d|lga)|\b(single|dual)[- ](?:so(?:cket|ckel)|sp\d|am\d|lga|cpu|processor)"
+    r"|(?<![\w.])(?<!gen )([124]|two|four) ?[-x]? ?(?:(?:cpu|processor|prozessor)[- ]?)?so(?:cket|ckel)"
 )
-"""The processor sockets in “2x sp5”, “1x lga4677” or “dual socket”."""
+"""The processor sockets in “2x sp5”, “dual socket”, “2 sockets” or “2x cpu-sockel”, but not in “m.2 socket”."""
 _CAGE_BAYS = re.compile(r"\b(\d{1,2})[- ]?(?:bays?|ports?|slots?)\b")
 """The bays of a drive cage, as in “8-bay” or “4 slots”."""
 _BUILT_TO_ORDER = re.compile(r"\bcto\b|cto\dww|configure[- ]to[- ]order")
