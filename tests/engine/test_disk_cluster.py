@@ -7,13 +7,17 @@ from fractions import Fraction
 import pytest
 
 from tests.support.days import DAY
-from tests.support.deals import SIZER, Deal
+from tests.support.deals import SIZER, Deal, deal_of
 from tests.support.engine.projects import group, make_project
+from wizard.choices.design.design_notices import design_notices
+from wizard.choices.design.design_prices import further_prices
 from wizard.engine.pipeline.disk_cluster import DISK_CLUSTER_KEY
 from wizard.engine.pipeline.saving_hints import saving_hints
 from wizard.engine.search.ranking import unexplained_deviations
 from wizard.flow.outcome import disk_cluster_saving, main_savings
 from wizard.model.inputs.answers import with_answers
+from wizard.model.inputs.project import Project
+from wizard.model.results.capacity_summary import capacity_rows
 
 SERVERS = group(count=300, memory="12 GiB", disk="140 GiB")
 
@@ -92,7 +96,7 @@ def test_the_summary_names_a_decisive_saving_although_the_search_chose_flash():
     named = str(disk_cluster_saving(assessment))
     assert named.startswith("Hard disks would suit 2 VMs (Files), but this design has none.")
     assert f"This saves {saving:,.0f} EUR" in named
-    assert "no suitable hardware with hard disks is cheaper" in str(assessment.chosen.explanation)
+    assert "none of the servers that we compared is cheaper with hard disks" in str(assessment.chosen.explanation)
 
 
 @pytest.mark.slow
@@ -120,3 +124,43 @@ def test_no_sound_design_that_is_decisively_cheaper_goes_unpriced(seed, rules):
         if unexplained_deviations(rival.chosen) <= unexplained_deviations(design):
             saving = assessment.offer_total_net - rival.offer_total_net
             assert f"This saves {saving:,.0f} EUR" in str(disk_cluster_saving(assessment)), name
+
+
+@pytest.mark.slow
+def test_the_summary_names_a_smaller_saving_that_also_meets_the_standard(rules):
+    groups = [
+        group(count=450, vcpus=2, memory="8 GiB", disk="100 GiB"),
+        group(name="Large", count=30, vcpus=8, memory="48 GiB", disk="400 GiB"),
+        archives(6, vcpus=4, memory="16 GiB", disk="25 TiB"),
+    ]
+    workload = {"groups": groups, "growth_percent_per_year": 8, "years": 5}
+    data = {"workload": workload, "preferences": {"vendor": "Supermicro"}, "existing": {"switch_gbps": 25}}
+    deal = Deal(Project.model_validate({"format": "rackwright-project/1", **data}))
+    hint = disk_cluster_hint(deal, rules)
+    assert (hint.saves(rules("choice.decisive_share")), hint.design.deviations) == (False, ())
+    assert deal.design.deviations
+    assert disk_cluster_saving(deal.complete) == hint.title
+
+
+@pytest.mark.slow
+def test_no_saving_gives_up_a_requirement(rules):
+    """Erasure coding would turn this stretch cluster into one with a standby site and manual failover."""
+    large = {"workload__groups__1": archives(4, disk="15 TiB"), "preferences__nodes_per_site": 6}
+    deal = deal_of(130, "rooms", existing__switch_gbps=25, **large)
+    assert not [hint.key for hint in saving_hints(deal.pricer, rules) if hint.design.missed_requirements]
+
+
+def test_the_reserve_for_a_shared_database_ssd_says_so():
+    deal = deal_with(group(count=8), archives(1))
+    labels = [str(step.label) for row in capacity_rows(deal.design, deal.assessment) for step in row.column.steps]
+    assert "Reserve for a failed database SSD with 2 hard disks" in labels
+
+
+@pytest.mark.slow
+def test_the_overview_offers_a_decisive_saving_and_the_offer_gives_its_reason():
+    deal = Deal(project_with_files(444, 118, "Dell"))
+    *_, prices = further_prices(deal.pricer, lambda: deal.sizer)
+    notices = design_notices(deal.assessment, None, (), prices, None)
+    (button,) = next(notice.changes for notice in notices if notice.is_unfolded)
+    assert str(button.title) == "Own cluster for hard disks"
+    assert "The VMs on hard disks have a cluster of their own" in str(deal.choose(button).design.explanation)

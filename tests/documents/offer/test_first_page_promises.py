@@ -144,7 +144,7 @@ def test_the_witness_of_a_standby_cluster_stands_at_the_standby_site():
     deal = Deal(Project.model_validate(data))
     assert [nodes.site for nodes in deal.design.nodes if nodes.role == "qdevice"] == ["Fulda"]
     assert {line.location for line in deal.offer.lines if line.group == "quorum"} == {"Fulda"}
-    assert "witness is at the standby site" in str(document_of(deal).blocks)
+    assert "The standby cluster has a witness" in str(document_of(deal).blocks)
     design = deal.design
     planner = MachinePlanner(design, resolve_answers(deal.project, deal.sizer.rulebook), {})
     _, standby = planner.plan_installations([None, None])

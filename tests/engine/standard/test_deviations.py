@@ -26,7 +26,7 @@ PINNED = [
         "array switches",
         "has 10 Gbit/s ports",
     ),
-    (40, {"topology": "hci-ceph-mesh", "new_switches": True}, "nodes", "which are there anyway"),
+    (40, {"topology": "hci-ceph-mesh", "new_switches": True}, "nodes", "since the design needs new ones anyway"),
     (
         70,
         {"drive": "ssd-nvme-ri-1.92tb", "drives_per_node": 8},
@@ -111,6 +111,7 @@ def test_every_deviation_has_a_case():
     designs = [size(plain_project(count, **pins)).chosen for count, pins, *_ in PINNED]
     designs += [stored_economy_design(count, "standard") for count in (90, 150, 500)]
     designs.append(stored_economy_design(90, "standard", topology="cluster-shared"))
+    designs.append(stored_economy_design(5, "performance", platform="sp5-2u-24n"))
     designs.append(size(plain_project(5, topology="single-raid", parts={"availability": {"ha": False}})).chosen)
     far_sites = {
         "sites": [{"name": "East"}, {"name": "West"}],

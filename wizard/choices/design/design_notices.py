@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
 from typing import NamedTuple
 
 from wizard.choices.design.design_prices import FurtherPrices
@@ -56,9 +57,7 @@ def design_notices(
     fit = redesign if is_over_budget and not missed else None
     if fit is not None:
         yield DesignNotice(Level.ADVICE, fit.details, [fit])
-    # Nor must a warning hide what the chosen manufacturer adds to the price.
-    if prices.any_manufacturer is not None:
-        yield DesignNotice(Level.ADVICE, prices.any_manufacturer.details, [prices.any_manufacturer])
+    yield from _large_savings(prices)
     for finding in sorted(findings, key=lambda finding: finding.text not in missed):
         fixes = [fix for fix in prices.fixes if finding in fix.mends]
         if finding.text in missed:
@@ -74,6 +73,15 @@ def design_notices(
     if changed_price is not None and not has_lost_prices:
         yield DesignNotice(Level.ADVICE, changed_price, ways_back)
     yield from _further_advice(design, prices, assessment.resting_changes)
+
+
+def _large_savings(prices: FurtherPrices) -> Iterator[DesignNotice]:
+    """Yield the savings that no warning may hide: another manufacturer, and a separate cluster for hard disks."""
+    if prices.any_manufacturer is not None:
+        yield DesignNotice(Level.ADVICE, prices.any_manufacturer.details, [prices.any_manufacturer])
+    if (separate := prices.disk_cluster) is not None and separate.details is not None:
+        button = replace(separate, title=separate.details, details=None)
+        yield DesignNotice(Level.ADVICE, separate.title, [button], is_unfolded=True)
 
 
 def _further_advice(design: Design, prices: FurtherPrices, resting_changes: Text | None) -> Iterator[DesignNotice]:

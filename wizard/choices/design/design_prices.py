@@ -17,7 +17,8 @@ from wizard.choices.design.conflicts import find_conflicts
 from wizard.choices.design.priced_hardware import price_way_back
 from wizard.choices.fixes.remedies import find_remedies
 from wizard.choices.fixes.remedy_table import REMEDY_RULES
-from wizard.engine.pipeline.saving_hints import saving_hints
+from wizard.engine.pipeline.disk_cluster import DISK_CLUSTER_KEY
+from wizard.engine.pipeline.saving_hints import is_decisive_saving, saving_hints
 from wizard.flow.sizing import Sizer
 from wizard.model.results.change_pricing import Change, ChangePricer, PricedChange, feasible_design
 from wizard.model.sales.offer import default_solution
@@ -45,6 +46,8 @@ class FurtherPrices:
     """The cheapest way to meet a missed requirement."""
     hints: tuple[PricedChange, ...] = ()
     """The less strict answers that clearly lower the price."""
+    disk_cluster: PricedChange | None = None
+    """The hint for a separate cluster with hard disks, if it is too important to stand only among the alternatives."""
     any_manufacturer: PricedChange | None = None
     """The saving, if the chosen manufacturer has a high surcharge."""
     way_back: PricedChange | None = None
@@ -86,7 +89,11 @@ def further_prices(
         yield (prices := replace(prices, way_out=next(way_to_requirement(pricer, language), None)))
     if has_manufacturer:
         yield (prices := replace(prices, any_manufacturer=price_any_manufacturer(pricer, sizer().catalogue)))
-    yield (prices := replace(prices, hints=tuple(saving_hints(pricer, project_rules(project)))))
+    rules = project_rules(project)
+    hints = tuple(saving_hints(pricer, rules))
+    separate = (hint for hint in hints if hint.key == DISK_CLUSTER_KEY)
+    decisive = next((hint for hint in separate if is_decisive_saving(hint, pricer.assessment, rules)), None)
+    yield (prices := replace(prices, hints=hints, disk_cluster=decisive))
     if own is not None and project.has_fixed_servers:
         with suppress(InputFault):
             yield replace(prices, suggestion=own.cheaper_design())

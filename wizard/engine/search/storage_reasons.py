@@ -33,7 +33,7 @@ def _cause_of(design: Design, answers: Answers, is_searched: bool) -> tuple[Reas
     if not is_searched or answers.has_pins(("platform", "drive", "drive_kind")):
         return "specified", Text("The data of {names} is on flash, because the chosen hardware has no hard disks.")
     text = Text(
-        "The data of {names} is on flash, because no suitable hardware with hard disks is cheaper without further "
-        "nodes."
+        "The data of {names} is on flash, because none of the servers that we compared is cheaper with hard disks "
+        "without further nodes."
     )
     return "price", text

@@ -128,4 +128,5 @@ def _ceph_storage(
         usable_bytes=sizes["usable_bytes"],
         needed_bytes=sizes["needed_bytes"],
         limited_by=limited_by,
+        disks_per_database_drive=pool.disks_per_database_drive,
     )

@@ -67,6 +67,8 @@ class Storage:
     """In a cluster's totals: the setting of Ceph's balancer that the usable capacity assumes."""
     nearfull_ratio: Exact | None = None
     """In a cluster's totals: the fill level at which Ceph is to warn that the usable capacity is reached."""
+    disks_per_database_drive: int = 1
+    """The hard disks of a Ceph pool that fail together with their database SSD."""
 
     @property
     def is_ceph(self) -> bool:
