@@ -12,13 +12,11 @@ from datetime import date, datetime
 from pathlib import Path
 from shutil import get_terminal_size
 from textwrap import wrap
-from time import monotonic
 from typing import Any, Final, NamedTuple, TextIO
 
 from wizard.model.values.text import Language, Text
 
 _CONTROL_CHARACTERS: Final = re.compile("[\x7f-\x9f]")
-_PROGRESS_DELAY_SECONDS: Final = 1
 _HANGING_INDENT: Final = 4
 _COMMAND: Final = re.compile(r"(?:rackwright (?:[a-zA-Z]+ ){1,2})?--[a-z]\S*(?:(?: \S+)? --[a-z]\S*)*(?: \S+)?")
 """A run of flags with their values, such as ``rackwright prices --set ID.net=AMOUNT --use``."""
@@ -103,24 +101,3 @@ def report_backup(path: Path, backup: Path | None, language: Language) -> None:
     """Report where the file previously at ``path`` was moved, if there was one."""
     if backup is not None:
         print_warnings([f"{path}: {Text('the existing file was kept as {name}', name=str(backup)).render(language)}"])
-
-
-@contextmanager
-def terminal_progress(label: str) -> Iterator[None]:
-    """Show the progress of the enclosed work on one line of a terminal, once it has taken a second."""
-    from wizard.model.values.progress import track_progress
-
-    started = monotonic()
-    width = 0
-
-    def show(percent: int) -> None:
-        nonlocal width
-        if sys.stderr.isatty() and monotonic() - started >= _PROGRESS_DELAY_SECONDS:
-            width = len(line := f"{label} {percent} %")
-            print(f"\r{line}", end="", file=sys.stderr, flush=True)
-
-    try:
-        with track_progress(show):
-            yield
-    finally:
-        print(f"\r{' ' * width}\r" if width else "", end="", file=sys.stderr, flush=True)
