@@ -104,7 +104,7 @@ def assess_choices(project: Project, assessment: Assessment, offer: Offer, size:
 
 def assess_in_stages(pricer: ChangePricer, offer: Offer) -> Iterator[SelectableResult]:
     """Yield the self-assessment after each stage. The slow search for ways to the budget comes last."""
-    if pricer.assessment.existing is not None:
+    if pricer.assessment.existing is not None or pricer.assessment.lacks_verdict:
         pricer = pricer.completed()
     search = _ChoiceSearch(pricer, offer)
     stages = (

@@ -199,7 +199,7 @@ class Person:
 
     def wait(self) -> None:
         """Wait until sizing has finished and no file is being read or written."""
-        assert wait_while(lambda: self.session.busy or self.window.files.busy)
+        assert wait_while(lambda: self.session.busy or self.session.sizing.awaits_verdict or self.window.files.busy)
         self.rest()
         for row in self.window.findChildren(PricesRow):
             if isValid(row) and row.isVisible() and row.gap_notice.pricer.busy:  # Finalising waits for it.

@@ -12,12 +12,12 @@ The steps are:
 design around the fixed, kept and sent parts; the closest design to pins that nothing fits; the selected extension; the
 recommendation.
 
-The steps run to one of three depths, which all give the same chosen design and total:
+The steps run to one of four depths, which all give the same chosen design and total:
 
 - ``design``, for a priced choice: only the chosen design. At one site, a topology is sized only if it can beat the best
   so far (``search/contenders.py``).
-- ``offered``, for the window: also the recommendation beside fixed hardware, and the verdict on servers that are not
-  kept.
+- ``price``, for the window after an edit: also the recommendation beside fixed hardware.
+- ``offered``, for the window at rest: also the verdict on servers that are not kept.
 - ``complete``, for commands and exports: also the topologies that lose, the saving hints, and the VMs that a short
   budget covers.
 """

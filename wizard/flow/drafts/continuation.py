@@ -14,7 +14,7 @@ from wizard.model.inputs.project import Project
 from wizard.model.inputs.shown_design import ProjectFile, ShownDesign
 from wizard.model.parts.catalogue import Part
 from wizard.model.results.assessment import Assessment
-from wizard.model.results.change_pricing import Change, ChangePricer, PricedChange, SizeFunction
+from wizard.model.results.change_pricing import Change, ChangePricer, Depth, PricedChange, SizeFunction
 from wizard.model.sales.lost_prices import main_kind
 from wizard.model.values.text import Text
 from wizard.project.planning_rules import project_rules
@@ -117,13 +117,13 @@ class ContinuedDraft:
         return self if self.question is None else self.question.answered(keeps_hardware=keeps_hardware)
 
 
-def size_and_continue(stored: ProjectFile, size: SizeFunction, on: date) -> ContinuedDraft:
-    """Size a draft and continue it, with all that the window shows first."""
-    assessment = size(stored.project, on, depth="offered")
+def size_and_continue(stored: ProjectFile, size: SizeFunction, on: date, depth: Depth = "offered") -> ContinuedDraft:
+    """Size a draft and continue it, with all that the window shows."""
+    assessment = size(stored.project, on, depth=depth)
     draft = continue_draft(ChangePricer(stored.project, assessment, size, on), stored.shown)
     if draft.project is stored.project:
         return draft
-    return replace(draft, assessment=size(draft.project, on, depth="offered"))
+    return replace(draft, assessment=size(draft.project, on, depth=depth))
 
 
 def continue_draft(sized: ChangePricer, earlier: ShownDesign | None) -> ContinuedDraft:

@@ -97,7 +97,9 @@ class HardwareWays(DecisionCard):
         """Show what becomes of the hosts, and why."""
         session = self._session
         verdict = None
-        if session.assessment is not None:
+        if session.sizing.awaits_verdict:
+            verdict = Text("Checking whether the existing servers are sufficient …")
+        elif session.assessment is not None:
             project = session.assessed_project or session.project
             verdict = describe_chosen_servers(project, session.assessment) or describe_verdict(session.assessment)
             design = session.assessment.chosen

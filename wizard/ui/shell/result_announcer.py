@@ -35,6 +35,8 @@ class ResultAnnouncer(QObject):
             return None
         earlier = None if before is None else (before, before.offer_total_net or ZERO)
         summary = announce_result(assessment, self._session.offer_total() or ZERO, earlier)
+        if assessment.lacks_verdict:
+            return summary
         verdict = describe_chosen_servers(self._session.assessed_project or self._session.project, assessment)
         return summary if verdict is None else join_texts((summary, verdict), ". ")
 

@@ -101,7 +101,7 @@ class Gate(QObject):
             self._last_seen_total = self._sizing.describe_total()
 
     def _is_busy(self) -> bool:
-        return self.has_waiting_input or self._sizing.busy or self.is_writing()
+        return self.has_waiting_input or self._sizing.busy or self._sizing.awaits_verdict or self.is_writing()
 
     def _wait_while(self, is_behind: Condition) -> bool:
         if not is_behind():
