@@ -15,7 +15,7 @@ from tests.support.requirement_lists import read_requirements
 from tests.support.tender.answers import PROJECT, proofs
 from tests.support.tender.verdicts import verdicts
 from wizard.cli import main
-from wizard.flow.sizing import bundled_sizer
+from wizard.flow.sizing import Sizer, bundled_sizer
 from wizard.model.inputs.tender import TenderAnswer
 from wizard.model.values.faults import FileFault
 from wizard.model.values.text import ENGLISH
@@ -115,6 +115,24 @@ def test_a_mapping_is_saved_for_sheets_with_the_same_headings_but_leaving_one_ou
     assert len(opened.requirement_list.sheets) == 2
     assert service.map_columns(opened, 1, {"text": ""}).requirement_list.unread_sheets == ("Two",)
     assert len(service.open_list(path).requirement_list.sheets) == 2
+
+
+def test_the_command_asks_for_the_class_column_before_it_sizes(
+    tmp_path: Path, capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch
+) -> None:
+    path = write_workbook(tmp_path / "list.xlsx", {"Servers": [HEADER[:2], [1, "At least 6 servers"]]})
+    write_project(PROJECT, file := tmp_path / "p.json")
+    printed = []
+    size = Sizer.size
+
+    def size_after_reading(*arguments, **options):
+        printed.append(capsys.readouterr().err)
+        return size(*arguments, **options)
+
+    monkeypatch.setattr(Sizer, "size", size_after_reading)
+    assert main(["tender", str(file), "--requirements", str(path), "--out", str(tmp_path), "--on", str(DAY)]) == 2
+    assert "--map class=HEADING" in printed[0]
+    assert "--map class=HEADING" not in "".join((*printed[1:], capsys.readouterr().err))
 
 
 def test_the_command_checks_and_writes_every_sheet(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:

@@ -21,6 +21,7 @@ from wizard.persistence.projects import write_project
 from wizard.persistence.versions import file_version
 from wizard.tender.answering.answers import (
     change_bidder_answer,
+    class_column_questions,
     confirm_answers,
     copy_shown_figures,
     describe_proposed_column,
@@ -48,6 +49,22 @@ from wizard.tender.service import BidDraft, OpenedRequirementList, TenderService
 _ALL: Final = "all"
 _PLAIN_HEADING: Final = re.compile(r"\w[\w .,:'()/&+-]{0,59}")
 """A heading that can be typed between quotation marks in any shell."""
+
+
+def ask_about_list(
+    project: Project, requirement_list: RequirementList, options: argparse.Namespace, locale: Language
+) -> list[Text]:
+    """Print and return the questions about the list's columns and marks, which need no calculation."""
+    marked = _with_marks(project, requirement_list, options.marks)
+    questions = [*class_column_questions(requirement_list.all_requirements), *_list_questions(marked, requirement_list)]
+    _print_lines(questions, options, locale)
+    return questions
+
+
+def _print_lines(lines: Sequence[Text], options: argparse.Namespace, locale: Language) -> None:
+    for line in lines:
+        for paragraph in line.render(locale).splitlines():
+            print(f"{options.project}: {paragraph}", file=sys.stderr)
 
 
 def prepare_project(
@@ -278,7 +295,7 @@ def _fit_and_report(
 ) -> Project:
     """Return the project with the proposal if it was asked for, and print what was changed or is not met."""
     parts = sizer.catalogue.parts
-    lines = list(_list_questions(project, requirement_list))
+    lines: list[Text] = []
     usual = usual_particulars(locale.code, Order(brand=options.brand, plain=options.plain))
     advice = DesignFitter(project, sizer, options.on, usual).advise(requirement_list)
     if options.fit and advice.proposal is not None:
@@ -317,7 +334,5 @@ def _fit_and_report(
         lines.append(
             Text("Proposed from the list (add --fit to apply): {fix}", fix=describe_fix(advice.proposal, parts))
         )
-    for line in lines:
-        for paragraph in line.render(locale).splitlines():
-            print(f"{options.project}: {paragraph}", file=sys.stderr)
+    _print_lines(lines, options, locale)
     return project

@@ -34,6 +34,7 @@ from wizard.model.inputs.answers import with_answer
 from wizard.model.inputs.project import Project
 from wizard.model.inputs.tender import TenderAnswer
 from wizard.model.values.text import Text
+from wizard.tender.fitting import fit_design
 from wizard.ui.files.dialogs import Dialogs
 
 pytestmark = pytest.mark.slow
@@ -99,6 +100,7 @@ def test_a_missed_requirement_shows_its_fix(open_tool: Callable[[Project], Perso
     assert [cell_text(tool, row, "status") for row in range(2)] == ["Not met", "Still open"]
     assert not tool.answers.strip.isVisible()
     select_row(tool, 0)
+    wait_until_idle(person)
     assert "6 nodes per site" in tool.answers.card.strip.label.text()
     shown = tool.answers.card.strip.amount.text()
     before = tool.draft.offer.total_net
@@ -109,6 +111,28 @@ def test_a_missed_requirement_shows_its_fix(open_tool: Callable[[Project], Perso
     person.press("Ctrl+Z")
     wait_until_idle(person)
     assert cell_text(tool, 0, "status") == "Not met"
+
+
+def test_only_a_shown_row_gets_its_fix_and_an_answer_repeats_no_trial(
+    open_tool: Callable[[Project], Person], tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    trials = []
+    price_change = fit_design.price_change
+    monkeypatch.setattr(fit_design, "price_change", lambda *inputs: trials.append(inputs) or price_change(*inputs))
+    write_list(tmp_path, "Redundant fans", "Invoices are sent electronically", "At least 6 servers", klass="B")
+    tool = current_tool(person := open_tool(PROJECT))
+    assert len(trials) == 1
+    select_row(tool, 2)
+    assert tool.answers.card.strip.label.text().endswith("Looking for a fix …")
+    wait_until_idle(person)
+    assert len(trials) > 1
+    trials.clear()
+    choose_status(person, 0, "fulfilled")
+    wait_until_idle(person)
+    select_row(tool, 2)
+    wait_until_idle(person)
+    assert "6 nodes per site" in tool.answers.card.strip.label.text()
+    assert trials == []
 
 
 def test_too_little_backup_space_has_a_fix(open_tool: Callable[[Project], Person], tmp_path: Path) -> None:

@@ -574,6 +574,12 @@ def check_exclusion_criteria(answers: tuple[Answer, ...]) -> Iterator[Text]:
                 yield Text("Exclusion criterion {name}: not met", name=name)
     unknown = [answer.requirement for answer in answers if answer.requirement.klass == "unknown"]
     yield from mark_questions(unknown).values()
+    yield from class_column_questions(unknown)
+
+
+def class_column_questions(requirements: Iterable[Requirement]) -> Iterator[Text]:
+    """Yield the request for the column that marks the exclusion criteria, if some requirements have no class."""
+    unknown = [requirement for requirement in requirements if requirement.klass == "unknown"]
     unclassified = [requirement for requirement in unknown if not requirement.unknown_mark]
     if unclassified:
         names = abbreviate_names([requirement.name for requirement in unclassified])

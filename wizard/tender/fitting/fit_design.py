@@ -8,12 +8,12 @@ The result is for the bidder only, and nothing is changed until the bidder appli
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from datetime import date
 from decimal import Decimal
-from functools import cache
+from functools import cache, cached_property, partial
 from itertools import chain, product
 from typing import Final, NamedTuple
 
@@ -25,6 +25,7 @@ from wizard.flow.sizing import Sizer
 from wizard.model.inputs.answers import AnswerChanges, get_answer
 from wizard.model.inputs.offer_terms import EMPTY_PARTICULARS, Particulars
 from wizard.model.inputs.project import Project
+from wizard.model.inputs.revisions import is_unchanged_since_sent
 from wizard.model.inputs.tender import (
     MET_STATUSES,
     Amount,
@@ -40,6 +41,7 @@ from wizard.model.results.change_pricing import design_sizer, price_change
 from wizard.model.results.design import Design
 from wizard.model.results.scenario import Scenario
 from wizard.model.sales.offer import Offer
+from wizard.model.values.equality_cache import EqualityCache
 from wizard.model.values.faults import InputFault
 from wizard.model.values.money import ZERO
 from wizard.model.values.text import Text
@@ -127,12 +129,17 @@ class DesignFix:
     """The services that are added or get more days, by subject."""
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True)
 class MissedRequirement:
-    """A requirement that the design misses, and its fix if one was found."""
+    """A requirement that the design misses."""
 
     answer: Answer
-    fix: DesignFix | None
+    find_fix: Callable[[], DesignFix | None]
+
+    @cached_property
+    def fix(self) -> DesignFix | None:
+        """The fix for this requirement alone, if there is one. The first use takes several sizings."""
+        return self.find_fix()
 
 
 @dataclass(frozen=True, slots=True)
@@ -199,6 +206,12 @@ class _Trial:
         return {cluster.key: cluster.topology for cluster in clusters}
 
 
+_Trials = dict[frozenset[tuple[str, str]], _Trial]
+"""The trials of one project, by their changes."""
+TrialCache = EqualityCache[tuple[object, ...], _Trials]
+"""Passes the trials from one fitter to the next, as long as only the bidder's answers change."""
+
+
 class _Allowances(NamedTuple):
     """What a search may give up."""
 
@@ -258,12 +271,20 @@ def apply_fix(project: Project, fix: DesignFix, requirement_list: RequirementLis
 class DesignFitter:
     """Finds fixes for one project. Each set of changes is sized once."""
 
-    def __init__(self, project: Project, sizer: Sizer, on: date, usual: Particulars = EMPTY_PARTICULARS) -> None:
+    def __init__(
+        self,
+        project: Project,
+        sizer: Sizer,
+        on: date,
+        usual: Particulars = EMPTY_PARTICULARS,
+        trial_cache: TrialCache | None = None,
+    ) -> None:
         self._project = change_terms(project, mode="tender")
         self._sizer = sizer
         self._on = on
         self._usual = usual
-        self._trials: dict[frozenset[tuple[str, str]], _Trial] = {}
+        self._trial_cache = trial_cache or TrialCache(maxsize=1)
+        self._trials: _Trials = {}
         self._needs_drill = False
         self._read_setting = cache(read_text_setting)
 
@@ -273,20 +294,18 @@ class DesignFitter:
         With ``states_standard``, the proposal gives a project without VMs a design standard if it has none.
         """
         subjects = {goal.condition.subject for goal in self._goals(requirement_list.all_requirements)}
-        self._trials.clear()
         self._needs_drill = "drive failure" in subjects or any(answer.link for answer in self._project.tender)
+        self._trials = self._trial_cache.get_or_compute(self._inputs_of_trials(), dict)
         current = self._run({})
         all_answers = self._answers(requirement_list.all_requirements, current)
         answers = [answer for answer in all_answers if not answer.own or answer.status is None]
         kept = self._met_goals(all_answers, current)
         unmet_rows = [answer for answer in answers if answer.is_missed or answer.falls_short]
         unmet_rows += (answer for answer in all_answers if answer.is_contradicted and not answer.opposed)
-        missed = {
-            answer.requirement.position: MissedRequirement(
-                answer, self._fix_one(self._missed_goals(answer), kept) if number < _MAX_FIXES else None
-            )
-            for number, answer in enumerate(unmet_rows)
-        }
+        missed = {}
+        for number, answer in enumerate(unmet_rows):
+            goals = self._missed_goals(answer) if number < _MAX_FIXES else []
+            missed[answer.requirement.position] = MissedRequirement(answer, partial(self._fix_one, goals, kept))
         binding = [answer.requirement for answer in answers if _is_binding(answer)]
         row_with_vms = self._row_without_its_vms(requirement_list.all_requirements)
         proposal = None
@@ -296,6 +315,15 @@ class DesignFitter:
         sections = find_sections(requirement_list, self._project)
         doubts = tuple(answer for answer in all_answers if answer.doubted)
         return DesignAdvice(proposal, missed, questions, sections, row_with_vms, doubts)
+
+    def _inputs_of_trials(self) -> tuple[object, ...]:
+        """Return all that a trial depends on. The answers decide only which figures it needs."""
+        project = self._project
+        without_answers = project.model_copy(update={"tender": ()})
+        cites_guests = any(answer.cites("guests") for answer in project.tender)
+        # The first answer after sending starts a revision, which may have other prices.
+        is_as_sent = is_unchanged_since_sent(project)
+        return without_answers, cites_guests, self._needs_drill, is_as_sent, self._sizer, self._on, self._usual
 
     def _row_without_its_vms(self, requirements: Sequence[Requirement]) -> Requirement | None:
         """Return a row whose VMs must size the servers, because neither the project nor the list does."""
