@@ -9,42 +9,15 @@ from collections.abc import Iterator, Mapping, Sequence, Set
 from dataclasses import replace
 from datetime import date
 from decimal import Decimal
-from typing import Literal
 
 from wizard.model.inputs.offer_terms import OfferTerms, SizedEdit
 from wizard.model.labels.names import join_texts
-from wizard.model.parts.article import ACCESSORY_LABELS, NO_ARTICLE, Accessory, Article
-from wizard.model.parts.catalogue import Catalogue, Part, Platform, Price
+from wizard.model.parts.article import ACCESSORY_LABELS, NO_ARTICLE, Article
 from wizard.model.results.bill import ESTIMATE_PREFIX, BillLine, ServerEstimate
-from wizard.model.results.conversion import rule_price
 from wizard.model.results.line_keys import covering_keys, line_keys
 from wizard.model.sales.selling_price import NO_EDIT
 from wizard.model.values.money import ZERO, to_cents
-from wizard.model.values.rulebook import Rulebook
 from wizard.model.values.text import Text
-
-_ACCESSORY_RULES: Mapping[Accessory, str] = {
-    "supplies": "estimate.supplies_price",
-    "rails": "estimate.rails_price",
-    "management": "estimate.management_price",
-}
-
-
-def server_estimates(part: Part, rules: Rulebook, catalogue: Catalogue) -> tuple[ServerEstimate, ...]:
-    """Return the estimate for each thing that a server's article does not include; none for any other part."""
-    if not isinstance(part, Platform):
-        return ()
-    prices: dict[Accessory | Literal["warranty"], Price] = {}
-    for accessory, rule in _ACCESSORY_RULES.items():
-        if accessory in part.article.lacks:
-            prices[accessory] = rule_price(rules[rule], catalogue)
-    if not part.warranty.strip():
-        prices["warranty"] = rule_price(rules["estimate.warranty_price"], catalogue)
-    return tuple(
-        ServerEstimate(name, price.net, price.converted_from, lacks_rate=price.currency is not None)
-        for name, price in prices.items()
-        if price.net
-    )
 
 
 def with_estimate_lines(bill: Sequence[BillLine], terms: OfferTerms, edits: Mapping[str, SizedEdit]) -> list[BillLine]:

@@ -6,12 +6,15 @@ import re
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping
 from types import MappingProxyType
-from typing import NamedTuple
+from typing import Literal, NamedTuple
 
 from wizard.engine.compute.chassis import BayKind
-from wizard.model.parts.catalogue import Catalogue, DriveForm, Platform, ServerAccessory
+from wizard.model.parts.article import Accessory
+from wizard.model.parts.catalogue import Catalogue, DriveForm, Part, Platform, Price, ServerAccessory
 from wizard.model.parts.server_options import options_for
 from wizard.model.parts.warranty import Warranty, parse_warranty
+from wizard.model.results.bill import ServerEstimate
+from wizard.model.results.conversion import rule_price
 from wizard.model.values.rulebook import Rulebook
 from wizard.model.values.units import ceil_div
 
@@ -19,6 +22,11 @@ _WATTS = re.compile(r"(?<![\w.])(\d{2,3}) ?(?:w|watts?)\b")
 """A power rating in a lower-case name, such as "185w" or "205 watts"; not "1100w"."""
 _LOWER_LIMIT = re.compile(r"[>≥]|\b(?:greater|more|higher|above|over|über|ab|größer)\b|w ?\+")
 """Wording that makes a rating a lower limit, such as ">185w", "greater than 185w" or "185w+"."""
+_ACCESSORY_RULES: Mapping[Accessory, str] = {
+    "supplies": "estimate.supplies_price",
+    "rails": "estimate.rails_price",
+    "management": "estimate.management_price",
+}
 
 
 class ServerNeeds(NamedTuple):
@@ -69,6 +77,23 @@ def accessories_for(
         best = _best(AccessorySet(part, ceil_div(needed_pieces, part.pieces)) for part in fitting)
         if best is not None:
             yield best
+
+
+def server_estimates(part: Part, rules: Rulebook, catalogue: Catalogue) -> tuple[ServerEstimate, ...]:
+    """Return the estimate for each thing that a server's article does not include; none for any other part."""
+    if not isinstance(part, Platform):
+        return ()
+    prices: dict[Accessory | Literal["warranty"], Price] = {}
+    for accessory, rule in _ACCESSORY_RULES.items():
+        if accessory in part.article.lacks:
+            prices[accessory] = rule_price(rules[rule], catalogue)
+    if not part.warranty.strip():
+        prices["warranty"] = rule_price(rules["estimate.warranty_price"], catalogue)
+    return tuple(
+        ServerEstimate(name, price.net, price.converted_from, lacks_rate=price.currency is not None)
+        for name, price in prices.items()
+        if price.net
+    )
 
 
 def _heat_sinks_for(parts: list[ServerAccessory], cpu_watts: int) -> list[ServerAccessory]:

@@ -5,8 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
-from wizard.engine.bill.accessory_estimates import server_estimates
-from wizard.engine.compute.accessories import ServerNeeds, accessories_for
+from wizard.engine.compute.accessories import ServerNeeds, accessories_for, server_estimates
 from wizard.model.labels.names import join_with_and
 from wizard.model.parts.article import ACCESSORIES, ACCESSORY_LABELS, Accessory
 from wizard.model.parts.catalogue import Catalogue, Platform
