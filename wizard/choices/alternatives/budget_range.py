@@ -11,11 +11,13 @@ from typing import Final, NamedTuple
 from wizard.choices.configurator.keeping import searched_again, size_again
 from wizard.choices.redesign import meets_budget, needs_new_search
 from wizard.flow.outcome import lowest_total, main_site_design, offered_trade_offs
-from wizard.model.inputs.answers import with_answers
+from wizard.model.inputs.answers import AnswerChanges, with_answers
 from wizard.model.inputs.project import Budget, Project
+from wizard.model.inputs.standard import TradeOffs
 from wizard.model.results.assessment import Assessment
 from wizard.model.results.change_pricing import Change, ChangePricer, PricedChange
 from wizard.model.results.design import Design
+from wizard.model.results.shown_trade_offs import trade_offs_for
 from wizard.model.values.faults import InputFault
 from wizard.model.values.text import Text
 from wizard.offer.scope.services import has_proposed_services
@@ -31,6 +33,7 @@ class BudgetRange(NamedTuple):
     recommended_net: Decimal
     cheapest_net: Decimal
     recommended: Design
+    lowest_trade_offs: TradeOffs | None
 
 
 def recommended_title(design: Design | None) -> Text:
@@ -52,7 +55,9 @@ def find_range(pricer: ChangePricer) -> BudgetRange | None:
     assessment = pricer.assessment
     lowest = lowest_total(assessment)
     if lowest is not None and assessment.offer_total_net is not None and assessment.chosen is not None:
-        return BudgetRange(assessment.offer_total_net, lowest, assessment.chosen)
+        assert assessment.budget_relaxation is not None
+        trade_offs = assessment.budget_relaxation.lowest_trade_offs
+        return BudgetRange(assessment.offer_total_net, lowest, assessment.chosen, trade_offs)
     if assessment.extension is not None:
         return None
     return range_of(pricer.project, pricer)
@@ -85,7 +90,12 @@ def range_of(project: Project, pricer: ChangePricer) -> BudgetRange | None:
     ):
         return None
     cheapest_net = min(budget_trade_offs.standard_total_net, budget_trade_offs.lowest_total_net)
-    return BudgetRange(budget_trade_offs.standard_total_net, cheapest_net, budget_trade_offs.standard_design)
+    return BudgetRange(
+        budget_trade_offs.standard_total_net,
+        cheapest_net,
+        budget_trade_offs.standard_design,
+        budget_trade_offs.lowest_trade_offs,
+    )
 
 
 def price_recommended(pricer: ChangePricer, totals: BudgetRange | None) -> PricedChange | None:
@@ -125,12 +135,29 @@ def price_without_trade_offs(pricer: ChangePricer) -> PricedChange | None:
     return None if change is None else with_other_amount(change, pricer.project.budget, pricer)
 
 
-def price_with_budget(pricer: ChangePricer, key: str, title: Text, total: Decimal) -> PricedChange | None:
-    """Set the budget to a design's total. Where discounts or kept parts hide that design, fit the whole total too."""
+def price_known_minimum(pricer: ChangePricer, totals: BudgetRange) -> PricedChange | None:
+    """Return the design that the range has found with every rule lowered, which takes no further search.
+
+    It is not for the user to choose, because it also gives up the rules that cost nothing.
+    """
+    if totals.lowest_trade_offs is None:
+        return None
+    budgeted = with_answers(pricer.project, _budget_answers(pricer, totals.cheapest_net))
+    lowered = budgeted.with_trade_offs(trade_offs_for(budgeted, totals.lowest_trade_offs))
+    priced = pricer.price(Change.to(lowered, "cheapest", cheapest_title(pricer.assessment)))
+    return priced if priced.design is not None and priced.total_net == totals.cheapest_net else None
+
+
+def _budget_answers(pricer: ChangePricer, total: Decimal) -> AnswerChanges:
     answers = {"budget.net": ceil(total), "budget.currency": pricer.assessment.currency, "budget.concessions": None}
     if has_proposed_services(pricer.project):
         answers["budget.counts_services"] = True
-    change = Change.of_answers(key, title, answers)
+    return answers
+
+
+def price_with_budget(pricer: ChangePricer, key: str, title: Text, total: Decimal) -> PricedChange | None:
+    """Set the budget to a design's total. Where discounts or kept parts hide that design, fit the whole total too."""
+    change = Change.of_answers(key, title, _budget_answers(pricer, total))
     priced = pricer.price(change)
     if priced.total_net != total and priced.assessment is not None and needs_new_search(priced.assessment):
         budgeted = priced.project

@@ -14,6 +14,7 @@ from wizard.choices.alternatives.budget_range import (
     cheapest_extension_net,
     cheapest_title,
     find_range,
+    price_known_minimum,
     price_recommended,
     price_with_budget,
 )
@@ -47,6 +48,8 @@ class BudgetCard:
     closes_gap: bool = False
     rank: Text | None = None
     """Whether the offered design is the minimum. It keeps its name, which the other steps use too."""
+    is_being_checked: bool = False
+    """Whether the search still tries to meet more rules at this price. The card cannot be chosen until then."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -61,7 +64,7 @@ class BudgetAnswer:
     @property
     def cards(self) -> tuple[BudgetCard, ...]:
         """The cards that are priced. Their amounts are final."""
-        return tuple(card for card in self.places if card is not None)
+        return tuple(card for card in self.places if card is not None and not card.is_being_checked)
 
 
 def describe_verdict(assessment: Assessment, totals: BudgetRange | None, missing: Text | None = None) -> Text:
@@ -143,6 +146,8 @@ def _answer_of(places: _Places, totals: BudgetRange | None, pricer: ChangePricer
 
 def _one_of(first: BudgetCard, second: BudgetCard, *, is_over_budget: bool) -> BudgetCard:
     """Return the card that stands for two with the same design."""
+    if second.is_being_checked:
+        return first
     if second.closes_gap:  # It gives that design without changing the budget.
         return second
     if is_over_budget:  # The offered design then needs the button that raises the budget.
@@ -165,6 +170,8 @@ def _search_over_budget(
 ) -> Iterator[tuple[str, Iterable[BudgetCard | None]]]:
     """Yield each place with its cards: the first option that needs no more money, and then the others."""
     assessment = pricer.assessment
+    if totals is not None and budget_gap(assessment, totals.cheapest_net) is not None:
+        yield from _known_minimum(pricer, totals)
     found = (replace(_card(pricer, way, Text("Apply")), closes_gap=True) for way in find_budget_ways(pricer))
     ways = list(islice(found, 1))
     yield "ways", ways
@@ -197,14 +204,25 @@ def _search_within_budget(
 ) -> Iterator[tuple[str, Iterable[BudgetCard | None]]]:
     """Yield each place with its cards: any manufacturer's design, the recommended one and the cheapest."""
     offered_net = pricer.assessment.offer_total_net or Decimal(0)
+    has_minimum = totals is not None and totals.cheapest_net < min(offered_net, totals.recommended_net)
+    if totals is not None and has_minimum:
+        yield from _known_minimum(pricer, totals)
     ways = way_without_manufacturer(pricer, pricer.assessment)
     yield "ways", [_card(pricer, way, Text("Apply")) for way in ways]
     is_recommended = totals is not None and offered_net == totals.recommended_net
     yield "recommended", () if is_recommended else _recommended_card(pricer, totals)
-    if totals is not None and totals.cheapest_net < min(offered_net, totals.recommended_net):
+    if totals is not None and has_minimum:
         yield "cheapest", _budget_card(pricer, "cheapest", cheapest_title(pricer.assessment), totals.cheapest_net)
     else:
         yield "cheapest", ()
+
+
+def _known_minimum(pricer: ChangePricer, totals: BudgetRange) -> Iterator[tuple[str, list[BudgetCard]]]:
+    """Yield the place of the minimum with the design that is known before any rule is restored."""
+    change = price_known_minimum(pricer, totals)
+    if change is not None and change.total_net != pricer.assessment.offer_total_net:
+        card = _card(pricer, BudgetWay(change), _action_of(change, pricer))
+        yield "cheapest", [replace(card, is_being_checked=True)]
 
 
 def _offered_card(pricer: ChangePricer) -> BudgetCard:
