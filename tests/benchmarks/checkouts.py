@@ -12,8 +12,17 @@ BASELINE_COMMIT = "ca9aae99"
 
 def start_script(checkout, settings_folder, name, *arguments):
     """Start a checkout's own copy of a script of this folder, which knows where that checkout has its modules."""
+    return _start(checkout, settings_folder, checkout / "tests" / "benchmarks" / name, arguments)
+
+
+def start_shared_script(checkout, settings_folder, name, *arguments):
+    """Start this folder's copy of a script with the code of a checkout, whose own copy cannot measure the same."""
+    return _start(checkout, settings_folder, Path(__file__).with_name(name), arguments)
+
+
+def _start(checkout, settings_folder, script, arguments):
     environment = os.environ | {"PYTHONPATH": str(checkout), "RACKWRIGHT_CONFIG": str(settings_folder)}
-    command = [sys.executable, checkout / "tests" / "benchmarks" / name, *arguments]
+    command = [sys.executable, script, *arguments]
     return subprocess.Popen(
         command, cwd=checkout, env=environment, stdin=subprocess.PIPE, stdout=subprocess.PIPE, encoding="utf-8"
     )

@@ -1,40 +1,18 @@
 """CPU time of an edit and of the commands for ordinary deals, in this checkout and in the baseline, in turns."""
 
 import json
-import random
 
 import pytest
 
 from tests.benchmarks.checkouts import ROOT, command_seconds, print_ratios, start_script
 from tests.benchmarks.commands import measure_command, needs_peak_memory, run_command
+from tests.benchmarks.deal_files import fastest, vm_rows, write_deal
 from tests.benchmarks.runs import RUNS, print_runs
 from tests.benchmarks.scale import scaled
 from tests.support.deals import Deal
 from tests.support.renewals import renewal_project
 from wizard.api import write_project
 from wizard.persistence.projects import read_project
-
-
-def vm_rows(count, seed, site=None):
-    dice = random.Random(seed)
-    rows = []
-    for number in range(count):
-        row = {"name": f"{site or 'vm'}-{number}", "count": 1, "site": site}
-        row["vcpus"] = dice.choice([1, 2, 2, 4, 4, 8])
-        row["memory"] = f"{dice.choice([2, 4, 8, 8, 16, 32])} GiB"
-        row["disk"] = f"{dice.randint(20, 400)} GiB"
-        rows.append(row)
-    return rows
-
-
-def write_deal(path, rows, **answers):
-    workload = {"groups": rows, "growth_percent_per_year": 10}
-    path.write_text(json.dumps({"format": "rackwright-project/1", "workload": workload, **answers}), encoding="utf-8")
-    return path
-
-
-def fastest(rounds):
-    return {name: min(seconds[name] for seconds in rounds) for name in rounds[0]}
 
 
 @pytest.mark.parametrize(
@@ -156,37 +134,6 @@ def test_command_for_one_site(tmp_path, monkeypatch, command, vms):
     else:
         usage = measure_command(f"quote, {vms} VMs", "quote", path, out=tmp_path / "offer")
     assert usage.megabytes
-
-
-@pytest.mark.parametrize("has_sites", [False, True])
-def test_the_cards_of_a_budget_that_is_too_low(baseline, tmp_path, has_sites):
-    """80 VMs at one site, or 29 from one manufacturer with a standby site and four branches."""
-    rows = vm_rows(scaled(29 if has_sites else 80, 5), 1)
-    answers = {}
-    if has_sites:
-        rows += [row | {"standby": False} for row in vm_rows(3, 2, "Shop")]
-        sites = [{"name": "HQ"}, {"name": "DR", "role": "standby"}]
-        answers = {
-            "sites": [*sites, {"name": "Shop", "role": "branch", "count": 4, "ha": False}],
-            "site_links": [{"between": ["HQ", "DR"]}],
-            "availability": {"survive_site_loss": True},
-            "preferences": {"vendor": "Dell"},
-        }
-    unlimited = write_deal(tmp_path / "unlimited.rackwright", rows, **answers)
-
-    def run(checkout, path):
-        with start_script(checkout, tmp_path / checkout.name, "budget_cards.py", path) as script:
-            return json.load(script.stdout)
-
-    def seconds(checkout):
-        # Each version has its own minimum, which the budget must miss.
-        budget = {"net": run(checkout, unlimited) * 97 // 100}
-        return run(checkout, write_deal(tmp_path / "low.rackwright", rows, budget=budget, **answers))
-
-    pairs = [(seconds(ROOT), seconds(baseline)) for _ in range(scaled(3, 1))]
-    current, earlier = map(fastest, zip(*pairs, strict=True))
-    print_ratios(f"Budget step, now and in {baseline.name}", current, earlier)
-    assert current.keys() == earlier.keys()
 
 
 def test_quote_of_a_renewal_against_that_of_the_tutorial(tmp_path, monkeypatch):
