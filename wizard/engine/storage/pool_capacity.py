@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from dataclasses import replace
 from functools import lru_cache
 from typing import NamedTuple
@@ -9,7 +10,7 @@ from typing import NamedTuple
 from wizard.engine.capacity import ceph, external
 from wizard.engine.capacity.ceph_mixed_pools import mixed_capacity
 from wizard.engine.cluster.resolved import ClusterPool, ResolvedCluster
-from wizard.engine.cluster.shape import StorageKind
+from wizard.engine.cluster.shape import Shape, StorageKind
 from wizard.engine.compute.node_capacity import local_pool_size, raid_set_bytes
 from wizard.engine.requirements.context import Context
 from wizard.engine.requirements.erasure import NOTHING_CODED, CodedShare
@@ -17,7 +18,7 @@ from wizard.engine.requirements.grown_demand import Demand
 from wizard.engine.storage.node_pools import context_for_medium, demand_by_medium, replica_factor
 from wizard.engine.topologies.preconditions import existing_usable_bytes
 from wizard.model.parts.erasure import Chunks
-from wizard.model.parts.node_group import PoolLayout, StorageMedium
+from wizard.model.parts.node_group import NodeGroup, PoolLayout, StorageMedium
 from wizard.model.results.layout import CephCapacity, CephHost, CephLayout, ErasurePool, ReplicatedPool
 from wizard.model.values.rulebook import Rulebook
 from wizard.model.values.units import floor_exact
@@ -86,18 +87,20 @@ def coded_share_on(cluster: ResolvedCluster, pool: ClusterPool, context: Context
     return NOTHING_CODED if demand is None else demand.coded
 
 
-def usable_bytes_upper_bound(cluster: ResolvedCluster, pool: ClusterPool, context: Context) -> int:
-    """Return a fast upper bound for :func:`pool_usable_bytes`."""
-    shape = cluster.shape
-    if shape.storage is not StorageKind.CEPH or shape.erasure is not None:
-        return pool_usable_bytes(cluster, pool, context)
+def replicated_ceph_upper_bound(
+    shape: Shape, groups: Sequence[NodeGroup], medium: StorageMedium, rules: Rulebook
+) -> int:
+    """Return a fast upper bound for :func:`pool_usable_bytes` of a Ceph pool without erasure coding."""
     host_bytes = []
-    for member in pool.members:
-        host_bytes += [member.drives.raw_bytes] * member.machines
+    for group in groups:
+        if (pool := group.pool(medium)) is not None:
+            host_bytes += [pool.raw_bytes] * group.count
+    if not host_bytes:
+        return 0
     host_bytes.sort()
     if shape.failure_domains == 1 and len(host_bytes) > shape.copies:
         host_bytes.pop()  # the data must still fit after the loss of the largest host
-    return floor_exact(ceph.replicated_bound(host_bytes, shape.copies) * context.rules("ceph.full.nearfull"))
+    return floor_exact(ceph.replicated_bound(host_bytes, shape.copies) * rules("ceph.full.nearfull"))
 
 
 def replicable_node_bytes(cluster: ResolvedCluster, pool: ClusterPool, rules: Rulebook) -> list[int]:

@@ -8,7 +8,7 @@ from collections.abc import Sequence
 from itertools import islice
 from operator import attrgetter
 
-from wizard.engine.cluster.resolved import ComputeResource
+from wizard.engine.cluster.resolved import ComputeResource, Resources
 from wizard.engine.compute.chassis import NVME_LANES_RULE, card_load, occupied_bays, used_lanes
 from wizard.engine.compute.cores import GUEST_CORES_FORMULA
 from wizard.engine.compute.memory import installed_memory_for
@@ -30,31 +30,36 @@ def configure_new_nodes(plan: ExtensionPlan, variants: Sequence[PlatformVariant]
     The nodes first cover only the missing totals. If a guest then cannot be placed, a few larger ones are tried.
     Existing hosts mostly stand in a rack, so a tower is taken only if no rack server suffices at any price.
     """
+    least = _least_per_new_node(plan)
+    if least is None:
+        return None
     towers = [variant for variant in variants if variant.platform.form == "tower"]
     racks = [variant for variant in variants if variant.platform.form != "tower"]
-    if (in_rack := _cheapest_of(plan, racks, limit)) is not None:
+    if (in_rack := _cheapest_of(plan, racks, least, limit)) is not None:
         return in_rack
-    as_tower = _cheapest_of(plan, towers, limit)
-    if as_tower is None or _cheapest_of(plan, racks, sys.maxsize) is not None:
+    as_tower = _cheapest_of(plan, towers, least, limit)
+    if as_tower is None or _cheapest_of(plan, racks, least, sys.maxsize) is not None:
         return None
     return as_tower
 
 
-def _cheapest_of(plan: ExtensionPlan, variants: Sequence[PlatformVariant], limit: int) -> ExtensionPlan | None:
+def _cheapest_of(
+    plan: ExtensionPlan, variants: Sequence[PlatformVariant], least: Resources, limit: int
+) -> ExtensionPlan | None:
     best = None
     catalogue = plan.context.catalogue
     by_options: dict[object, list[PlatformVariant]] = {}
     for variant in variants:
         by_options.setdefault(restrictions_met(catalogue, variant.platform), []).append(variant)
     for same_options in by_options.values():
-        if (configured := _configure_new_nodes(plan, same_options, limit)) is not None:
+        if (configured := _configure_new_nodes(plan, same_options, least, limit)) is not None:
             best = configured
             limit = configured.cents
     return best
 
 
-def _configure_new_nodes(plan: ExtensionPlan, variants: Sequence[PlatformVariant], limit: int) -> ExtensionPlan | None:
-    demand = plan.context.demand
+def _least_per_new_node(plan: ExtensionPlan) -> Resources | None:
+    """Return the cores and memory [bytes] that each new node must give to guests; None if no node can suffice."""
     required = required_capacity(plan.cluster, plan.context)[0]
     cores = _minimum_per_new_node(plan, "cores", range(1, required.cores + 2))
     memory = _minimum_per_new_node(plan, "memory", range(GIB, required.memory_bytes + GIB + 1, GIB))
@@ -71,6 +76,14 @@ def _configure_new_nodes(plan: ExtensionPlan, variants: Sequence[PlatformVariant
         if cores > largest.cores * spread or memory > largest.memory_bytes * spread:
             return None
         cores = max(cores, largest.cores)
+    return Resources(cores, memory)
+
+
+def _configure_new_nodes(
+    plan: ExtensionPlan, variants: Sequence[PlatformVariant], least: Resources, limit: int
+) -> ExtensionPlan | None:
+    demand = plan.context.demand
+    cores, memory = least
     guest_cores = ceil_exact(demand.largest_weighted_vcpus / demand.vcpus_per_core)
     guest_memory = demand.largest_required_memory_bytes
     smallest = _cheapest_nodes(plan, variants, cores, 0, memory)
@@ -91,13 +104,16 @@ def _configure_new_nodes(plan: ExtensionPlan, variants: Sequence[PlatformVariant
 
 
 def _minimum_per_new_node(plan: ExtensionPlan, resource: ComputeResource, amounts: range) -> int | None:
+    required = required_capacity(plan.cluster, plan.context)
+    # None stands for a new node, whose amount is sought.
+    known: list[int | None] = []
+    for group, capacity in plan.cluster.groups:
+        known += [capacity.amount(resource) if group.owned else None] * group.count
+
     def suffices(amount: int) -> bool:
-        per_node = [
-            capacity.amount(resource) if group.owned else amount
-            for group, capacity in plan.cluster.groups
-            for _ in range(group.count)
-        ]
-        return not compute_shortfall(plan.cluster, per_node, resource, plan.context)[0]
+        per_node = [amount if of_node is None else of_node for of_node in known]
+        missing, _ = compute_shortfall(plan.cluster, per_node, resource, required)
+        return not missing
 
     index = bisect_left(amounts, True, key=suffices)
     return amounts[index] if index < len(amounts) else None

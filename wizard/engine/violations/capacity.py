@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from fractions import Fraction
 
 from wizard.engine.cluster.resolved import ClusterPool, ComputeResource, ResolvedCluster, Resources
@@ -57,11 +57,11 @@ def _with_headroom(amount: int, fill: Fraction) -> int:
 
 
 def compute_shortfall(
-    cluster: ResolvedCluster, amounts: Sequence[int], resource: ComputeResource, context: Context
+    cluster: ResolvedCluster, amounts: Sequence[int], resource: ComputeResource, required: Mapping[int, Resources]
 ) -> tuple[int, int]:
     """Return the worst shortfall of cores or memory [bytes] with these amounts per node, and the nodes down then."""
     shortfalls = []
-    for failures, needed in required_capacity(cluster, context).items():
+    for failures, needed in required.items():
         available = sum(cluster.surviving_amounts(amounts, failures))
         shortfalls.append((needed.amount(resource) - available, failures))
     missing, failures = max(shortfalls)
@@ -69,7 +69,8 @@ def compute_shortfall(
 
 
 def _worst_shortfall(cluster: ResolvedCluster, resource: ComputeResource, context: Context) -> tuple[int, int]:
-    return compute_shortfall(cluster, [node.amount(resource) for node in cluster.node_capacities], resource, context)
+    amounts = [node.amount(resource) for node in cluster.node_capacities]
+    return compute_shortfall(cluster, amounts, resource, required_capacity(cluster, context))
 
 
 def total_shortfall(cluster: ResolvedCluster, context: Context) -> Shortfall:
