@@ -25,6 +25,8 @@ from wizard.engine.cluster.shape import Fabric, NetworkNeed, PortPin, Shape, Sto
 from wizard.engine.network.cable_selection import cheapest_cable
 from wizard.engine.network.card_selection import CablingPlanner, card_links
 from wizard.engine.network.installed_networks import planned_lan_gbps
+from wizard.engine.network.switch_selection import CustomerPorts
+from wizard.engine.part_search.catalogue_cache import catalogue_cache_for
 from wizard.engine.part_search.platforms import PlatformVariant
 from wizard.engine.part_search.search_cache import SearchCache
 from wizard.engine.requirements.answers import Answers
@@ -62,9 +64,9 @@ def backup_server_shape(context: Context) -> Shape:
 def lan_card_gbps(context: Context) -> int | None:
     """Return the speed of the card that a backup server needs for the existing switches, if the catalogue lacks it."""
     shape = _shape_on_existing_switches(context)
-    cache = SearchCache(context)
     need = shape.networks[0]
-    cabling = cache.wiring_for(shape).cheapest_cabling(need.links, need.links)
+    wiring = catalogue_cache_for(context.catalogue, context.rules).wiring_for(shape, CustomerPorts.of(context))
+    cabling = wiring.cheapest_cabling(need.links, need.links)
     return None if cabling else need.gbps
 
 
@@ -214,12 +216,12 @@ def _cheapest_server(
     """Return the cheapest of the servers that take the same options."""
     context = search_cache.context
     rules = context.rules
-    wiring = search_cache.wiring_for(backup_server_shape(context))
     pool_bytes = required_pool_bytes(usable_bytes).value(rules)
     need = _DatastoreNeed(pool_bytes, max(restore_rate, media.tape_feed_rate), media, limits)
     candidates = _candidate_pools(need, restore_rate, search_cache)
     if not candidates:
         return None
+    wiring = search_cache.wiring_for(backup_server_shape(context))
     boot_cents = cheapest_boot_mirror(context.catalogue).cents
     cores = backup_server_cores(context.answers.backup.streams or 0).value(rules)
     min_memory = backup_server_memory(need.pool_bytes).value(rules)
