@@ -244,7 +244,7 @@ def _try_remedy(remedy_rule: RemedyRule, offer: Offer, pricer: ChangePricer) -> 
             remedy = replace(_build_remedy(remedy_rule.key, purchase, offer, after), mends=mends)
             remedy = with_sites_named(remedy, offer.sized, after.sized)
             priced = replace(priced, title=remedy.title, details=remedy.effect, mends=mends)
-            is_firm = _is_firm(priced, offer, after)
+            is_firm = partial(_is_firm, priced, offer, after)
             yield RemedyTrial(_at_option_price(remedy, offer), offer, after, priced, is_firm, purchase.effect)
 
 

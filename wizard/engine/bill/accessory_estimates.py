@@ -30,11 +30,12 @@ def with_estimate_lines(bill: Sequence[BillLine], terms: OfferTerms, edits: Mapp
     """
     estimates_after: dict[int, list[BillLine]] = {}
     last_index = {(line.group, line.location, line.server): index for index, line in enumerate(bill)}
+    providing = [line for line in bill if line.article.provides]
     for key, line in zip(line_keys(bill), bill, strict=True):
         edit = edits.get(key, NO_EDIT)
         if not line.estimates or not line.quantity or not edit.is_counted:
             continue
-        stated = {*_billed_subjects(line, bill), *_stated_subjects(key, line, terms, edit)}
+        stated = {*_billed_subjects(line, providing), *_stated_subjects(key, line, terms, edit)}
         estimate = _line_for_unstated(key, line, stated, terms, edits)
         if estimate is not None:
             index = last_index[line.group, line.location, line.server]
@@ -46,9 +47,9 @@ def with_estimate_lines(bill: Sequence[BillLine], terms: OfferTerms, edits: Mapp
     return lines
 
 
-def _billed_subjects(server: BillLine, bill: Sequence[BillLine]) -> Iterator[str]:
+def _billed_subjects(server: BillLine, providing: Sequence[BillLine]) -> Iterator[str]:
     """Yield what the bill's lines provide for the same servers at the same location."""
-    for line in bill:
+    for line in providing:
         if line.article.provides and line.server == server.server and line.location == server.location:
             yield line.article.provides
 

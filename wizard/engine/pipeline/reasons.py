@@ -21,6 +21,7 @@ def with_offered_reasons(assessment: Assessment, context: Context) -> Assessment
     if chosen is None or not chosen.has_nodes or all(cluster.design.reasons for cluster in chosen.clusters):
         return assessment
     requests = requests_of(chosen.configuration, context.answers, context.rules)
+    keys = [cluster.key for cluster in chosen.clusters]
     proposed: dict[str | None, Design] = {}
     if assessment.best is not None and assessment.best.design is not None:
         proposed = {cluster.key: cluster.design for cluster in assessment.best.design.clusters}
@@ -28,7 +29,7 @@ def with_offered_reasons(assessment: Assessment, context: Context) -> Assessment
     def reasons_of(index: int, cluster: Design) -> tuple[DesignReason, ...]:
         if cluster.reasons:
             return cluster.reasons
-        searched = proposed.get(chosen.clusters[index].key)
+        searched = proposed.get(keys[index])
         if searched is not None and _nodes_of(searched) == _nodes_of(cluster) and not cluster.blockers:
             return searched.reasons
         request = requests[index]

@@ -23,6 +23,7 @@ from wizard.model.results.site_facts import (
     site_facts,
 )
 from wizard.model.results.site_loss import SiteFailover, site_failovers, survives_loss_of_any_site
+from wizard.model.values.equality_cache import EqualityCache
 from wizard.model.values.text import Text
 
 Service = Literal["installation", "migration", "training"]
@@ -164,6 +165,15 @@ def severity_of(loss: SiteLoss) -> tuple[int, bool, float]:
 
 def design_facts(design: Design, project: Project | None = None) -> DealFacts:
     """Return the facts that follow from a design. The guests and the branches are known only with its project."""
+    # Every chapter and condition asks again. Identity is quicker to compare, and the key keeps both objects alive.
+    key = (id(design), id(project), design, project)
+    return _FACTS_CACHE.get_or_compute(key, lambda: _derive_facts(design, project))
+
+
+_FACTS_CACHE = EqualityCache[tuple[object, ...], DealFacts](maxsize=4)
+
+
+def _derive_facts(design: Design, project: Project | None) -> DealFacts:
     backup = backup_facts(design)
     failovers = tuple(site_failovers(design))
     sites = tuple(site_facts(design, backup, failovers, project)) if design.has_nodes else ()

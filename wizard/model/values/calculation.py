@@ -7,7 +7,7 @@ calculations start from. The origin of a figure is therefore looked up by key, n
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Mapping
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, field
 from decimal import Decimal
 from fractions import Fraction
 from typing import Annotated, Any, Final
@@ -139,7 +139,10 @@ class Calculation:
     def renamed(self, rename: Callable[[str], str]) -> Calculation:
         """Return a copy in which its key and the keys of its inputs are renamed."""
         inputs = {name: rename_provenance(value, rename) for name, value in self.inputs.items()}
-        return replace(self, key=rename(self.key), inputs=inputs)
+        # A fleet renames a hundred calculations for each site, and ``replace`` takes twice as long.
+        return Calculation(
+            rename(self.key), self.title, self.formula, inputs, self.result, self.unit, self.rules, self.units
+        )
 
     @property
     def figure(self) -> Any:

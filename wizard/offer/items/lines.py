@@ -627,7 +627,8 @@ def _vat_rate(terms: PositionTerms, pricing: PricingContext, group: str) -> Deci
 def _finalise_line(priced: PricedLine, pricing: PricingContext) -> PricedLine:
     """Zero the amounts of an unpriced line, and convert a lump sum to a single unit at its full amount."""
     line = priced.line
-    if not pricing.terms.show_discounts:
+    has_discount = line.list_net is not None or line.discount_percent is not None
+    if has_discount and not pricing.terms.show_discounts:
         line = replace(line, list_net=None, discount_percent=None)
     if not line.priced:
         empty = replace(line, quantity=Decimal(0), unit_net=ZERO, net=ZERO, list_net=None, discount_percent=None)

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import hashlib
 from collections import Counter, defaultdict
-from collections.abc import Iterable, Iterator
-from dataclasses import dataclass
+from collections.abc import Callable, Iterable, Iterator
+from dataclasses import dataclass, field
 from decimal import Decimal
 from typing import Final, Literal
 
@@ -48,8 +48,8 @@ class RemedyTrial:
     before: Offer
     after: Offer
     change: PricedChange
-    is_firm: bool
-    """Whether the added parts can be ordered at their prices."""
+    is_firm: Callable[[], bool] = field(compare=False)
+    """Returns whether the added parts can be ordered at their prices. That takes another offer, so it waits."""
     benefit: Text
     """The remedy's effect without figures and side effects."""
     same_hardware: tuple[RemedyKey, ...] = ()
@@ -140,7 +140,7 @@ def _option_positions(trial: RemedyTrial, language: Language) -> Iterator[OwnPos
     valid_until = min((line.price_valid_until for line in lines if line.price_valid_until), default=None)
     basis = RemedyPriceBasis(
         bill=_bill_digest(before),
-        firm=trial.is_firm,
+        firm=trial.is_firm(),
         parts=_parts_digest(before),
         purchase=trial.change.key,
         proposed_text=remedy.title.render(language),
