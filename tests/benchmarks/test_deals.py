@@ -10,19 +10,76 @@ from tests.benchmarks.deal_files import fastest, vm_rows, write_deal
 from tests.benchmarks.runs import RUNS, print_runs
 from tests.benchmarks.scale import scaled
 from tests.support.deals import Deal
+from tests.support.prices.server_range import write_server_range
 from tests.support.renewals import renewal_project
 from wizard.api import write_project
 from wizard.persistence.projects import read_project
 
+SAMPLE_EXPORT = ROOT / "templates" / "samples" / "sample-rvtools.xlsx"
 
-@pytest.mark.parametrize(
-    ("vms", "seed", "budget"), scaled([(60, 1, None), (60, 1, 80_000), (2_000, 3, 1_500_000)], [(5, 1, None)])
-)
-def test_edit_against_the_baseline(baseline, tmp_path, vms, seed, budget):
-    path = write_deal(tmp_path / "deal.rackwright", vm_rows(vms, seed), budget={"net": budget})
+
+def write_kept_ceph_nodes(path, nodes):
+    """Write a deal whose running Ceph cluster needs more memory and drives for a new application."""
+    server = {
+        "name": "PowerEdge R7615",
+        "count": nodes,
+        "cpu": "EPYC 9354P",
+        "sockets": 1,
+        "cores": 32,
+        "memory": "384 GiB",
+        "memory_modules": 12,
+        "free_memory_slots": 0,
+        "drives": [{"count": 3, "size": "3.84 TB", "kind": "flash", "nvme": True}],
+        "free_bays": 7,
+        "ports": [{"count": 4, "gbps": 25}, {"count": 2, "gbps": 1}],
+    }
+    rows = [
+        {"name": "Running", "count": 22 * nodes, "vcpus": 4, "memory": "12 GiB", "disk": "200 GiB"},
+        {"name": "New", "count": 8 * nodes, "vcpus": 4, "memory": "24 GiB", "disk": "250 GiB"},
+    ]
+    running = {"hypervisor": "proxmox", "topology": "hci-ceph", "switch_gbps": 25}
+    return write_deal(path, rows, existing={"servers": [server], "keep_nodes": True, **running})
+
+
+def write_edited_deal(checkout, folder, case):
+    """Write the deal of a case, and its catalogue. Each checkout imports with its own code, as its users would."""
+    folder.mkdir()
+    path = folder / "deal.rackwright"
+    if "seller's list" in case:
+        price_list = write_server_range(folder / "prices.csv")
+        options = ("--accept", "--markup", "15", "--out", folder / "own.json", "--use")
+        command_seconds(checkout, folder, "prices", price_list, *options)
+    if "imported hosts" in case:
+        command_seconds(checkout, folder, "import", SAMPLE_EXPORT, "--accept-proposals", "--out", path)
+    elif "kept Ceph nodes" in case:
+        write_kept_ceph_nodes(path, scaled(20, 3))
+    elif case == "2,000 VMs with a budget":
+        write_deal(path, vm_rows(2_000, 3), budget={"net": 1_500_000})
+    elif case == "typed list with a budget":
+        write_deal(path, vm_rows(60, 1), budget={"net": 80_000})
+    else:
+        write_deal(path, vm_rows(60, 1))
+    return path
+
+
+EDITED_DEALS = [
+    "imported hosts with a seller's list",
+    "20 kept Ceph nodes",
+    "imported hosts that are not kept",
+    "seller's list",
+    "typed list",
+    "typed list with a budget",
+    "2,000 VMs with a budget",
+]
+
+
+@pytest.mark.parametrize("case", scaled(EDITED_DEALS, ["kept Ceph nodes with a seller's list"]))
+def test_edit_against_the_baseline(baseline, tmp_path, case):
+    paths = {checkout: write_edited_deal(checkout, tmp_path / checkout.name, case) for checkout in (ROOT, baseline)}
 
     def usage(checkout):
-        with start_script(checkout, tmp_path / checkout.name, "edit_deal.py", path, scaled("5", "1")) as script:
+        path = paths[checkout]
+        with start_script(checkout, path.parent, "edit_deal.py", path, scaled("5", "1")) as script:
             return json.loads(script.stdout.read())
 
     here, there = zip(*((usage(ROOT), usage(baseline)) for _ in range(RUNS)), strict=True)
@@ -30,7 +87,8 @@ def test_edit_against_the_baseline(baseline, tmp_path, vms, seed, budget):
     earlier = fastest([run["seconds"] for run in there])
     for name in current:
         print_runs(name, [run["seconds"][name] for run in here], [run["MB"] for run in here])
-    print_ratios(f"Edit with {vms} VMs and a budget of {budget}, now and in {baseline.name}", current, earlier)
+    print_ratios(f"Edit, {case}, now and in {baseline.name}", current, earlier)
+    print(f"Peak memory: {here[0]['MB']:.0f} and {there[0]['MB']:.0f} MB")
     assert current.keys() == earlier.keys()
 
 

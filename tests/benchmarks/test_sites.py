@@ -4,6 +4,7 @@ import json
 
 import pytest
 
+from tests.benchmarks.checkouts import ROOT, command_seconds, print_ratios
 from tests.benchmarks.commands import measure_command, needs_peak_memory, run_command
 from tests.benchmarks.scale import scaled
 from tests.support.engine.sites import shops, unequal_sites
@@ -30,6 +31,19 @@ def test_quote_against_size(count, tmp_path):
     size = measure_command(f"size, {count} unequal sites", "size", path)
     quote = measure_command(f"quote, {count} unequal sites", "quote", path, out=tmp_path / "offer")
     print(f"Ratio {quote.seconds / size.seconds:.2f}")
+
+
+def test_quote_for_unequal_sites_against_the_baseline(baseline, tmp_path):
+    count = scaled(200, 2)
+    path = tmp_path / "fleet.rackwright"
+    path.write_text(project_text(unequal_sites(count)), encoding="utf-8")
+
+    def seconds(checkout):
+        folder = tmp_path / checkout.name
+        return {f"quote, {count} unequal sites": command_seconds(checkout, folder, "quote", path, "--out", folder)}
+
+    print_ratios(f"Now and in {baseline.name}", seconds(ROOT), seconds(baseline))
+    assert list((tmp_path / ROOT.name).glob("*.pdf"))
 
 
 def write_branches(folder, count):
