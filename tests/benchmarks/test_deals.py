@@ -51,7 +51,7 @@ def write_edited_deal(checkout, folder, case):
         command_seconds(checkout, folder, "prices", price_list, *options)
     if "imported hosts" in case:
         command_seconds(checkout, folder, "import", SAMPLE_EXPORT, "--accept-proposals", "--out", path)
-    elif "kept Ceph nodes" in case:
+    elif case == "20 kept Ceph nodes":
         write_kept_ceph_nodes(path, scaled(20, 3))
     elif case == "2,000 VMs with a budget":
         write_deal(path, vm_rows(2_000, 3), budget={"net": 1_500_000})
@@ -73,7 +73,7 @@ EDITED_DEALS = [
 ]
 
 
-@pytest.mark.parametrize("case", scaled(EDITED_DEALS, ["kept Ceph nodes with a seller's list"]))
+@pytest.mark.parametrize("case", scaled(EDITED_DEALS, ["20 kept Ceph nodes"]))
 def test_edit_against_the_baseline(baseline, tmp_path, case):
     paths = {checkout: write_edited_deal(checkout, tmp_path / checkout.name, case) for checkout in (ROOT, baseline)}
 
