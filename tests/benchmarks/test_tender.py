@@ -10,10 +10,10 @@ from tests.support.tender.fitting import write_list
 
 PROJECT = ROOT / "templates" / "examples" / "small-company-ha.json"
 ROWS = (
-    "The cluster must have at least 6 nodes.",
+    "Each node must have at least 512 GB of memory.",
     "Invoices are sent electronically.",
     "Each node must have at least 48 physical cores.",
-    "Each node must have at least 512 GB of memory.",
+    "The cluster must have at least 6 nodes.",
     "The usable capacity must be at least 30 TB.",
     "Each node must have at least 2 ports of 100 Gbit/s.",
     "Each node must have two processors.",

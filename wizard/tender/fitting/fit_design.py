@@ -174,6 +174,8 @@ class _Trial:
     total_net: Decimal | None = None
     currency: str = ""
     day_rate: Decimal = ZERO
+    proposed: dict[tuple[str, int], Answer] = field(default_factory=dict, compare=False)
+    """What its figures answer to each row that was checked, by position and before the bidder's own answers."""
 
     def meets(self, goal: _Goal) -> bool:
         if unmarked_items(goal.condition, self.proofs):  # Adding the service could sell the same work twice.
@@ -430,9 +432,13 @@ class DesignFitter:
 
     def _answers(self, requirements: Sequence[Requirement], trial: _Trial) -> tuple[Answer, ...]:
         lacks_backup = trial.design is not None and trial.design.lacks_backup
-        proposed = [
-            propose_answer(requirement, trial.proofs, lacks_backup=lacks_backup) for requirement in requirements
-        ]
+        proposed = []
+        for requirement in requirements:
+            answer = trial.proposed.get(requirement.position)
+            if answer is None or answer.requirement != requirement:  # The list may have been read again.
+                answer = propose_answer(requirement, trial.proofs, lacks_backup=lacks_backup)
+                trial.proposed[requirement.position] = answer
+            proposed.append(answer)
         return apply_bidder_answers(proposed, self._project, trial.proofs, lacks_backup=lacks_backup)
 
     def _goals(self, requirements: Iterable[Requirement]) -> list[_Goal]:
