@@ -10,7 +10,7 @@ from tests.benchmarks.scale import scaled
 
 
 @pytest.mark.posix
-@pytest.mark.parametrize("has_sites", [False, True])
+@pytest.mark.parametrize("has_sites", scaled([False, True], [False]))
 def test_the_cards_without_a_budget_and_with_one_that_is_too_low(baseline, tmp_path, has_sites):
     """80 VMs at one site, or 29 from one manufacturer with a standby site and four branches."""
     rows = vm_rows(scaled(29 if has_sites else 80, 5), 1)
