@@ -1,16 +1,13 @@
 """An RVTools export of 10,000 measured VMs: the import against the baseline, and the step Current setup."""
 
-import random
 from time import perf_counter
 
 import pytest
 
 from tests.benchmarks.checkouts import ROOT, command_seconds, print_ratios
 from tests.benchmarks.commands import measure_command, needs_peak_memory
+from tests.benchmarks.exports import write_export
 from tests.benchmarks.scale import scaled
-from tests.benchmarks.vm_lists import HEADINGS, guest_row
-from tests.support.estates import OLD_CPU, WINDOWS
-from tests.support.inventory import books
 from tests.support.inventory.imported_projects import draft_project
 from tests.support.ui import fakes
 from tests.support.ui.person import has_pending_steps
@@ -22,48 +19,12 @@ from wizard.inventory.importing import read_inventory
 from wizard.ui.shell.window import MainWindow
 from wizard.ui.theme import Theme, ThemeMode
 
-HOSTS = scaled(100, 3)
 ROUNDS = scaled(5, 1)
-SHEETS = {
-    "vInfo": HEADINGS,
-    "vCPU": ["VM", "CPUs", "Max", "Overall", *HEADINGS[-20:]],
-    "vMemory": ["VM", "Size MiB", "Consumed", *HEADINGS[-20:]],
-}
-
-
-def vm_values(index):
-    rng = random.Random(index)
-    vcpus = rng.choice((1, 2, 2, 4))
-    memory = rng.choice((1, 2, 4, 8)) * 1024
-    return {
-        "VM": f"{'app' if index % 50 else 'sql'}{index}",
-        "Powerstate": "poweredOn" if index % 9 else "poweredOff",
-        "CPUs": vcpus,
-        "Max": 2100 * vcpus,
-        "Overall": rng.randint(1, 500),
-        "Memory": memory,
-        "Size MiB": memory,
-        "Consumed": rng.randint(200, memory),
-        "Datacenter": "DC",
-        "Cluster": "Prod",
-        "Host": f"esx{index % HOSTS}",
-        "OS according to the VMware Tools": "Debian 12" if index % 2 else WINDOWS,
-    }
 
 
 @pytest.fixture(scope="module")
 def export(tmp_path_factory):
-    vms = list(map(vm_values, range(scaled(10_000, 30))))
-    rows = {
-        name: [
-            headings,
-            *(list(map(vm.get, headings, guest_row(headings, index), strict=False)) for index, vm in enumerate(vms)),
-        ]
-        for name, headings in SHEETS.items()
-    }
-    rows["vHost"] = [["Host", "Datacenter", "Cluster", "CPU Model", "# CPU", "# Cores", "# Memory", "CPU usage %"]]
-    rows["vHost"] += [[f"esx{n}", "DC", "Prod", OLD_CPU, 2, 32, 524288, 30 + n % 9] for n in range(HOSTS)]
-    return books.write_workbook(tmp_path_factory.mktemp("estate") / "export.xlsx", rows)
+    return write_export(tmp_path_factory.mktemp("estate") / "export.xlsx", scaled(10_000, 30), scaled(100, 3))
 
 
 def test_import_against_the_baseline(export, baseline, tmp_path):
