@@ -1,11 +1,9 @@
 """An upgrade taken as an optional item keeps its kind, and a typed price makes it firm."""
 
-from dataclasses import replace
 from decimal import Decimal
 
 from tests.support.days import DAY
-from tests.support.deals import SIZER, deal_of
-from tests.support.engine.handful import catalogue_without_onboard_ports
+from tests.support.deals import deal_of, sizer_without_onboard_ports
 from wizard.choices.fixes.remedies import find_remedies
 from wizard.choices.fixes.remedy_table import REMEDY_RULES
 from wizard.flow.offers import make_offer
@@ -65,7 +63,7 @@ def test_one_server_is_offered_a_second():
 
 
 def test_servers_without_a_free_slot_get_a_second_card_in_another_model():
-    sizer = replace(SIZER, catalogue=catalogue_without_onboard_ports())
+    sizer = sizer_without_onboard_ports()
     deal = deal_of(10, sizer=sizer, availability__rpo_minutes=15, preferences__topology="cluster-replicated")
     trial = trial_of(deal, "cards")
     assert str(trial.remedy.title) == "Servers with a second network card"

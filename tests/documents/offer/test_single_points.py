@@ -4,7 +4,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.support.deals import Deal, deal_of
+from tests.support.deals import Deal, deal_of, sizer_without_onboard_ports
 from wizard.documents.offer.technical.failure_table import failure_scenarios
 from wizard.flow.drill import offer_with_drill_results
 from wizard.persistence.projects import read_project
@@ -34,7 +34,7 @@ def test_a_cut_link_with_a_tie_breaker_node_promises_no_survivor():
     ("topology", "restarts"), [("two-node-replicated", True), ("hci-ceph-mesh", False), ("hci-ceph", False)]
 )
 def test_the_advice_on_a_lone_card_agrees_with_the_drill(topology, restarts):
-    deal = deal_of(8, preferences__topology=topology, availability__rpo_minutes=15)
+    deal = deal_of(8, sizer=sizer_without_onboard_ports(), preferences__topology=topology, availability__rpo_minutes=15)
     (advice,) = (str(finding.text) for finding in deal.design.findings if finding.key.endswith("/one-card"))
     failures = offer_with_drill_results(deal.offer).sized.failures
     (card,) = (failure for failure in failures if str(failure.title) == "One network card")
