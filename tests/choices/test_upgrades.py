@@ -5,7 +5,7 @@ import random
 import pytest
 
 from tests.support.days import DAY
-from tests.support.deals import SIZER, Deal, deal_of, vm_groups
+from tests.support.deals import SIZER, Deal, deal_of, sizer_without_onboard_ports, vm_groups
 from tests.support.offers.sent_examples import RELEASES
 from wizard.choices.alternatives.topology_prices import price_topology, server_alternatives
 from wizard.choices.design.design_prices import further_prices
@@ -64,7 +64,7 @@ def test_two_sites_warn_only_of_a_declined_copy(feature):
 def test_a_small_mesh_can_have_switches_an_equal_node_a_copy_and_a_ups():
     deal = deal_of(workload__groups=vm_groups((12, 2, 8, 100)))
     found = upgrades(deal)
-    assert list(found) == ["switches", "healing", "offsite", "ups"]
+    assert list(found) == ["switches", "healing", "cards", "offsite", "ups"]
     fourth = found["healing"]
     assert str(fourth.title) == "A fourth node, with switches"
     assert fourth.design.cluster_nodes[0].platform == deal.design.cluster_nodes[0].platform
@@ -154,8 +154,9 @@ def test_an_upgrade_only_adds_and_costs_the_same_in_every_view(seed):
 
 @pytest.mark.slow
 def test_optional_items_of_release_0_6_keep_their_meaning():
-    deal = Deal(read_project(RELEASES / "babf0f50" / "optional-items.rackwright"))
-    remedies = {remedy.key: remedy for remedy in with_remedies(deal.offer, deal.project, SIZER.size).remedies}
+    sizer = sizer_without_onboard_ports()  # as that release's catalogue
+    deal = Deal(read_project(RELEASES / "babf0f50" / "optional-items.rackwright"), sizer)
+    remedies = {remedy.key: remedy for remedy in with_remedies(deal.offer, deal.project, sizer.size).remedies}
     node, switches = remedies["healing"], remedies["switches"]
     assert (node.once_net, node.is_alternative, str(node.title)) == (23_752, True, "4 nodes instead of 3")
     assert (switches.once_net, switches.is_alternative) == (4646, False)
@@ -224,7 +225,7 @@ def trials_of(deal):
 @pytest.mark.slow
 def test_nvme_drives_cost_no_more_than_the_recommended_design_that_has_them():
     recommended = deal_with_vms(50, 4, 16, 280)
-    upgrade = trials_of(deal_with_vms(50, 4, 16, 280, budget={"net": 140_000}))["nvme"]
+    upgrade = trials_of(deal_with_vms(50, 4, 16, 280, budget={"net": 135_000}))["nvme"]
     assert upgrade.after.total_net <= recommended.total
     assert "Usable storage" not in str(upgrade.remedy.effect)
 

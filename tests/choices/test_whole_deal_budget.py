@@ -128,7 +128,7 @@ def test_a_low_budget_offers_new_servers_with_the_customers_storage_system():
     deal = deal_of(20, existing__storage=[array], availability__rpo_minutes=0)
     with_array = deal_of(20, existing__storage=[{**array, "keep": True}], availability__rpo_minutes=0)
     assert with_array.design.uses_owned_storage
-    deal.answer({"budget.net": round(with_array.total * Decimal("0.9"))})
+    deal.answer({"budget.net": round(with_array.total * Decimal("1.05"))})
     *_, answer = answer_budget(deal.pricer)
     card = next(card for card in answer.cards if card.change.key == "existing.storage")
     assert card.change.design.uses_owned_storage

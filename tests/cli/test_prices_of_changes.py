@@ -106,7 +106,7 @@ def test_the_terminal_prints_the_prices_of_the_window(seed, tmp_path, capsys):
 
 
 def short_budget_deal() -> Deal:
-    """Return a deal of 216,315 EUR, in which a new search for the budget would hide what a change costs."""
+    """Return a deal of 215,415 EUR, in which a new search for the budget would hide what a change costs."""
     data = {
         "format": "rackwright-project/1",
         "workload": {"groups": vm_groups((75, 2, 4, 60), (60, 4, 16, 200), (15, 8, 32, 500))},
@@ -119,7 +119,7 @@ def short_budget_deal() -> Deal:
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("flags", "difference"),
-    [("--set availability.ha=false", -13_840), ("--set preferences.subscription=community", -5_430)],
+    [("--set availability.ha=false", -13_660), ("--set preferences.subscription=community", -5_430)],
 )
 def test_a_flag_keeps_the_trade_offs_of_a_short_budget(flags, difference, tmp_path, capsys):
     deal = short_budget_deal()

@@ -4,7 +4,7 @@ from dataclasses import replace
 
 import pytest
 
-from tests.support.deals import deal_of
+from tests.support.deals import deal_of, sizer_without_onboard_ports
 from tests.support.documents.condition_laws import table_of
 from wizard.documents.blocks import Paragraph, Table
 from wizard.documents.offer.document import offer_source
@@ -116,9 +116,8 @@ def test_faster_new_switches_ask_nothing_of_the_storage():
 
 @pytest.mark.parametrize(("gbps", "is_slowed"), [(1, True), (10, False)])
 def test_a_backup_server_on_slow_switches_says_so(gbps, is_slowed):
-    text = provided(
-        reused({1: 4, 10: 2}, existing__topology="hci-ceph-mesh", existing__switch_gbps=gbps, backup__wanted=True)
-    )
+    answers = {"existing__topology": "hci-ceph-mesh", "existing__switch_gbps": gbps, "backup__wanted": True}
+    text = provided(reused({1: 4, 10: 2}, sizer=sizer_without_onboard_ports(), **answers))
     assert ("10GBASE-T card runs at 1 Gbit/s until the switches are replaced" in text) == is_slowed
 
 

@@ -36,8 +36,6 @@ class BillItem:
     """Whether ``purpose`` already names these machines."""
     article: Article | None = None
     """The ordering data, if these machines need less than the part's own says."""
-    is_factory_fitted: bool = False
-    """Whether the server's manufacturer fits the part, and thus takes it from its own range."""
     renewal: Renewal | None = None
     key: str = ""
     """The key that edits refer to, if it must not depend on the other items."""

@@ -207,7 +207,10 @@ def test_the_order_list_has_a_row_for_each_site_with_maker_currency_and_term():
     memory = memory_of(node_blocks(offer)[0])
     modules = [row for row in rows if row["Part"] == memory.part]
     assert [(row["Delivery site"], row["Quantity"]) for row in modules] == [("Vienna", 20), ("Graz", 20)]
-    assert f"{modules[0]['Manufacturer']} {modules[0]['Suggested part number']}" == memory.article.example
+    # The nodes have a manufacturer, which fits its own modules. The backup server is a class.
+    (maker,) = offer.design.configuration.clusters[0].groups[0].chassis.part.makers
+    assert (modules[0]["Manufacturer"], modules[0]["Suggested part number"] or "") == (maker, "")
+    assert any(row["Manufacturer"] == "Seagate" and row["Suggested part number"] for row in rows)
     assert modules[0]["Currency"] == "EUR"
     assert {row["Term in years"] for row in rows if row["Unit"] == "each/year"} == {offer.years}
 
