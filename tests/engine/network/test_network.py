@@ -148,7 +148,8 @@ def test_new_switches_have_uplinks_to_the_existing_network(catalogue, rules):
 
 
 @pytest.mark.slow
-def test_switches_without_mlag_use_active_backup_bonds(catalogue, rules):
+def test_switches_without_mlag_use_active_backup_bonds(rules):
+    catalogue = catalogue_without_onboard_ports()  # Onboard ports would put the VM network on the customer's switches.
     without_mlag = [switch.model_copy(update={"mlag": False}) for switch in catalogue.switches]
     for switches, bond_mode in ((catalogue.switches, "LACP bond"), (tuple(without_mlag), "active-backup")):
         assessment = assess_project(catalogue.model_copy(update={"switches": switches}), rules)

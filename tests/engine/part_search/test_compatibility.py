@@ -10,6 +10,7 @@ from tests.support.engine.topology_projects import EXTRA_PROJECTS, PROJECTS
 from tests.support.solver.by_hand import card_slots, cpu_fits_platform
 from wizard.engine.assess import assess
 from wizard.model.parts.catalogue import Adapter, Cable, Controller, Cpu, MemoryModule, Platform, Switch
+from wizard.model.parts.port_types import onboard_ports_of
 
 SLOWER_UPLINKS = {(100, 25), (100, 10), (25, 10), (25, 1), (10, 1)}
 """The speed of a switch's port, and that of an uplink which it runs with another cable or a module."""
@@ -55,8 +56,9 @@ def assert_machine_parts_fit(nodes, catalogue):
         if drives.use != "boot":
             drive = parts[drives.part]
             bays[drive.form, drive.interface] += drives.count
+            forms = {drive.form, "3.5in"} if drive.form == "2.5in" else {drive.form}  # with a tray
             available = sum(
-                bay.count for bay in platform.bays if bay.form == drive.form and drive.interface in bay.interfaces
+                bay.count for bay in platform.bays if bay.form in forms and drive.interface in bay.interfaces
             )
             assert bays[drive.form, drive.interface] <= available
 
@@ -88,11 +90,11 @@ def test_cards_fit_into_slots_and_lanes(found, catalogue):
 
 
 @pytest.mark.slow
-def test_every_port_is_on_a_card(found, catalogue):
+def test_every_port_is_on_a_card_or_the_board(found, catalogue):
     for design in site_designs(found):
         nodes = next(entry for entry in design.nodes if entry.role == "compute")
         count = sum(entry.count for entry in design.nodes if entry.role == "compute")
-        offered = Counter()
+        offered = Counter(onboard_ports_of(catalogue.parts[nodes.platform]))
         for line in design.bill:
             part = None if line.is_estimate else catalogue.parts[line.part]
             if line.group == "nodes" and isinstance(part, Adapter):
@@ -102,6 +104,8 @@ def test_every_port_is_on_a_card(found, catalogue):
             kind = (ports.gbps, ports.connector)
             if kind == (10, "SFP+") and not offered[kind]:
                 kind = (25, "SFP28")  # such a port also runs at 10 Gbit/s
+            if kind == (1, "RJ45") and not offered[kind]:
+                kind = (10, "RJ45")  # copper ports negotiate down
             required[kind] += ports.count
         assert all(offered[kind] >= number for kind, number in required.items())
 

@@ -96,14 +96,11 @@ def test_a_dl145_gets_at_most_two_drives():
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("ha", [False, True])
-def test_an_sr250_gets_one_card_beside_its_boot_device(ha):
-    nodes = nodes_of(deal_with(ha=ha, vendor="Lenovo"))
-    is_sr250 = nodes.chassis.part.id == "sr250-v3"
-    assert is_sr250 or ha
-    if is_sr250:
-        assert sum(cards.count for cards in nodes.cards) <= 1
-        assert nodes.boot.part.id == MIRROR_KIT
+def test_an_sr250_gets_one_card_beside_its_boot_device():
+    nodes = nodes_of(deal_with(ha=False, platform="sr250-v3"))
+    assert (sum(cards.count for cards in nodes.cards), nodes.boot.part.id) == (1, MIRROR_KIT)
+    in_cluster = nodes_of(deal_with(vendor="Lenovo"))
+    assert in_cluster.chassis.part.id != "sr250-v3" or sum(cards.count for cards in in_cluster.cards) == 1
 
 
 @pytest.mark.slow

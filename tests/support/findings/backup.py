@@ -76,6 +76,14 @@ REMOVABLE = ("hci-ceph", backup_project(removable=True))
 VEEAM, OTHER_PRODUCT = (("hci-ceph", backup_project(product=name)) for name in ("VEEAM 13", "Acme Safe"))
 CONTAINERS = {"groups": [{"count": 5, "vcpus": 1, "memory": "1 GiB", "disk": "10 GiB", "kind": "container"}]}
 
+
+def slow_network_with_card(vms):
+    """Return a project whose backup server has no onboard ports."""
+    preferences = {**SLOW_NETWORK.get("preferences", {}), "backup_platform": "backup-2u-12lff"}
+    workload = {"groups": [group(count=vms, vcpus=1, memory="1 GiB")], "years": 0}
+    return {**SLOW_NETWORK, "preferences": preferences, "workload": workload}
+
+
 BACKUP_PAIRS = [
     # --- hourly backups
     (
@@ -304,8 +312,8 @@ BACKUP_PAIRS = [
         WARNING,
         "At 1 Gbit/s on the existing network, a full restore takes more than a day. The backup server has 10 "
         "Gbit/s ports: switches of that speed would shorten the restore. A separate backup network includes them.",
-        ("hci-ceph", {**SLOW_NETWORK, "workload": {"groups": [group(count=200, vcpus=1, memory="1 GiB")], "years": 0}}),
-        ("hci-ceph", {**SLOW_NETWORK, "workload": {"groups": [group(count=20, vcpus=1, memory="1 GiB")], "years": 0}}),
+        ("hci-ceph", slow_network_with_card(200)),
+        ("hci-ceph", slow_network_with_card(20)),
     ),
     (
         ADVICE,

@@ -113,7 +113,7 @@ def enumerate_prices(shape, context):
             pcie -= controller is not None
             faster = shape.storage is StorageKind.CEPH and drive.kind == "nvme" and drives > 4
             wired = with_fast_ceph_ports(shape, context) if faster else shape
-            network = None if pcie < 0 else cache.wiring_for(wired).cheapest_cabling(pcie, ocp)
+            network = None if pcie < 0 else cache.wiring_for(wired).cheapest_cabling(pcie, ocp, variant.onboard_ports)
             lanes = (4 * drives if drive is not None and drive.kind == "nvme" else 0) + (8 if controller else 0)
             if network is None or lanes + network.cards.lanes > variant.lanes:
                 continue

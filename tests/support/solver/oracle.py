@@ -39,6 +39,7 @@ from wizard.engine.part_search.cheapest import qdevice_cents
 from wizard.engine.part_search.search_cache import SearchCache
 from wizard.engine.requirements.design_standard import NO_LIMITS
 from wizard.engine.storage.node_pools import required_storage_bytes
+from wizard.model.parts.port_types import onboard_ports_of
 from wizard.model.values.units import GIB
 
 INFINITY = highspy.kHighsInf
@@ -130,7 +131,7 @@ def _build_program(shape, context, cache, fixed_cents):
     drives = _add_drives(program, shape, context)
     controllers = _add_controllers(program, shape, context, drives, variants)
     _add_boot_devices(program, shape, context, variants)
-    networks = _add_networks(program, shape, context, cache, drives)
+    networks = _add_networks(program, shape, cache, drives, variants)
     _constrain_bays(program, variants, drives, context.limits.free_bays)
     _constrain_slots_and_lanes(program, variants, controllers, networks, drives)
     _constrain_node_resources(program, shape, context, cpus, memory, drives)
@@ -298,25 +299,30 @@ def _add_boot_devices(program, shape, context, variants):
     program.exactly_one(columns)
 
 
-def _add_networks(program, shape, context, cache, drives):
+def _add_networks(program, shape, cache, drives, variants):
     """Add the cabling for each platform's slots, with and without a controller; fewer slots may cost more.
 
     Nodes with many NVMe OSDs require the faster networks, unless a standard sets the speed.
     """
+    context = cache.context
     free_slots = {
-        (pcie - taken, ocp)
+        (pcie - taken, ocp, onboard_ports_of(platform))
         for platform in context.catalogue.platforms
         for pcie, ocp in (card_slots(platform, sockets) for sockets in range(1, platform.sockets + 1))
         for taken in (0, 1)
     }
-    plain, faster = (
-        {
-            program.column(cabling.cents): (pcie, ocp, cabling.cards.lanes)
-            for pcie, ocp in sorted(free_slots)
-            if (cabling := cache.wiring_for(wired).cheapest_cabling(pcie, ocp)) is not None
-        }
-        for wired in (shape, with_fast_ceph_ports(shape, context))
-    )
+
+    def cablings(wired):
+        columns = {}
+        for pcie, ocp, onboard in sorted(free_slots):
+            if (cabling := cache.wiring_for(wired).cheapest_cabling(pcie, ocp, onboard)) is not None:
+                column = program.column(cabling.cents)
+                columns[column] = (pcie, ocp, cabling.cards.lanes)
+                hosts = [host for host, (platform, _) in variants.items() if onboard_ports_of(platform) == onboard]
+                program.only_with(column, hosts)
+        return columns
+
+    plain, faster = cablings(shape), cablings(with_fast_ceph_ports(shape, context))
     for column, (drive, number, _) in drives.items():
         if (
             shape.storage is StorageKind.CEPH
