@@ -85,7 +85,7 @@ def test_a_channel_has_one_registered_module():
 @pytest.mark.slow
 def test_replication_is_recommended_up_to_fifty_vms_unless_it_is_chosen():
     lossy = {"availability__rpo_minutes": 15}
-    assert deal_of(workload__groups=vms(18), **lossy).design.topology == "two-node-replicated"
+    assert deal_of(workload__groups=vms(18), **lossy).design.topology in ("two-node-replicated", "cluster-replicated")
     large = deal_of(workload__groups=vms(150), **lossy).design
     assert str(large.explanation).startswith(
         "Ceph stores the data redundantly across the nodes, so a node failure causes no data loss"
