@@ -131,12 +131,18 @@ def test_the_drop_overlay_describes_the_action_for_each_file_type(
 
 
 @pytest.mark.slow
-def test_a_dropped_price_list_opens_the_prices_tool(open_window: OpenWindow, tmp_path: Path) -> None:
+@pytest.mark.parametrize("is_dropped", [True, False])
+def test_a_dropped_or_opened_price_list_opens_the_prices_tool(
+    open_window: OpenWindow, tmp_path: Path, is_dropped: bool
+) -> None:
     prices = tmp_path / "prices.csv"
     prices.write_text("Artikelnummer;Bezeichnung;EK netto\nA-1;Server;100,00\n", encoding="utf-8")
-    person = open_window()
+    person = open_window(answers=fakes.Answers(opening=prices))
     person.window.show_start()
-    drop_files(person, prices)
+    if is_dropped:
+        drop_files(person, prices)
+    else:
+        person.window.files.browse_and_open()
     tool = person.window.tools.current
     assert isinstance(tool, PricesTool)
     person.qtbot.waitUntil(lambda: not tool.busy)

@@ -95,6 +95,7 @@ class Workbench(QObject):
         self.autosave.saved.connect(self._on_autosaved)
         self.autosave.failed.connect(self._on_autosave_failed)
         self.drop_overlay.dropped.connect(self._on_dropped)
+        self.files.price_list_chosen.connect(self.tools.open_price_list)
         QTimer.singleShot(_PRELOAD_TOOLS_DELAY_MS, self.tools, self.tools.preload_modules)
 
     @property
