@@ -8,6 +8,7 @@ from random import Random
 import pytest
 
 from tests.support.days import DAY
+from tests.support.features import project_with
 from tests.support.requirement_lists import read_requirements
 from tests.support.tender.answers import PROJECT
 from tests.support.tender.bids import sizer_with_firm_prices
@@ -229,3 +230,20 @@ def test_fitting_never_turns_a_met_row_into_an_unmet_one(tmp_path: Path, seed: i
 def test_a_longer_retention_keeps_the_assumed_backups(tmp_path: Path, text: str, described: str) -> None:
     proposal = advise(with_answer(UNPINNED, "backup", None), write_list(tmp_path, text)).proposal
     assert str(describe_fix(proposal, {})).startswith(described)
+
+
+def test_a_row_on_nodes_is_not_proven_by_adding_up_clusters(tmp_path: Path) -> None:
+    project = project_with("branches")
+    main_nodes = offer_of(project).design.main.design.node_count
+    path = write_list(tmp_path, f"At least {main_nodes} nodes", f"The cluster has at least {main_nodes + 1} nodes")
+    assert len(met_rows(project, path)) == 1
+
+
+def test_no_fix_for_the_capacity_puts_drives_into_branches(tmp_path: Path) -> None:
+    assert advise(project_with("branches"), write_list(tmp_path, "At least 60 TB usable capacity")).proposal is None
+
+
+def test_a_figure_of_the_smallest_server_says_so() -> None:
+    proofs = collect_proofs(offer_of(project_with("branches")))
+    cores = next(proof for proof in proofs if str(proof.label) == "Physical cores per server")
+    assert str(cores.value) == f"at least {cores.amount.number}"

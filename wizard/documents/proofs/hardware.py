@@ -63,6 +63,12 @@ def server_proofs(offer: Offer, nodes: list[NodeSet]) -> Iterator[Proof]:
             yield count_proof(
                 "servers", "compute", Text("New servers for VMs"), count - retained, partial=True, key="servers/new"
             )
+    elif len(design.active_sites) > 1:
+        # A buyer who asks for a number of nodes may mean those of one cluster, so their sum proves nothing.
+        label = Text("Servers for VMs in all clusters")
+        yield Proof("servers", "compute", label, number_text(count), key=f"servers/{count}/clusters")
+        label = Text("Servers for VMs in the main cluster")
+        yield count_proof("servers", "compute", label, design.main.design.node_count, partial=True, key="servers/main")
     else:
         hardware_keys = {_hardware_key(node_set) for node_set in nodes}
         kinds = frozenset(("identical",)) if len(hardware_keys) == 1 else frozenset()

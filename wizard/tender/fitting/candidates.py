@@ -283,6 +283,8 @@ def _capacities(condition: RequirementCondition, situation: Situation) -> Iterat
     shortfall = situation.shortfall(condition)
     if not cluster or shortfall is None:
         return
+    if situation.design is not None and len(situation.design.active_sites) > 1:
+        return  # The drives would go into every cluster, also into a branch that needs none.
     pools = main_nodes(cluster).pools
     if not pools:
         return
