@@ -78,6 +78,7 @@ def test_every_figure_of_a_design_has_its_calculation(assessment):
                     "failures_tolerated",
                     "copies",
                     "min_size",
+                    "disks_per_database_drive",
                     "years",
                 )
                 if isinstance(value, int | Fraction | Decimal) and not is_input:
@@ -366,7 +367,7 @@ def test_guests_do_not_run_at_a_witness(catalogue, rules):
 
 @pytest.mark.slow
 def test_unavailable_port_count_is_stated_in_the_reason(catalogue, rules):
-    with_controller = (part.model_copy(update={"sata_ports": 0}) for part in catalogue.platforms)
+    with_controller = (part.model_copy(update={"sata_ports": 0, "onboard_ports": ()}) for part in catalogue.platforms)
     catalogue = catalogue.replaced({**catalogue.groups, "platforms": tuple(with_controller)})
     judged = assess_project(catalogue, rules, preferences={"platform": "am5-1u"}).judged(Topology.HCI_CEPH)
     assert "network ports (5)" in str(judged.reasons[0].text)

@@ -108,7 +108,7 @@ def test_existing_servers_count_with_their_stated_or_an_assumed_draw():
     assert not ups_findings(stated)
 
 
-@pytest.mark.parametrize(("ids", "reason"), [((), "has no priced UPS"), (["ups-smt1500"], "is rated for 1,352")])
+@pytest.mark.parametrize(("ids", "reason"), [((), "has no priced UPS"), (["ups-smt1500"], "is rated for 1,333")])
 def test_without_a_sufficient_model_the_ups_is_on_request(ids, reason):
     sizer = with_models(*(MODELS[id].model_copy(update={"watts": 100}) for id in ids))  # eight are too few
     design = offer_of(project_with("UPS"), sizer).design

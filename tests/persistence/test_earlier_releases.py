@@ -2,6 +2,7 @@
 
 import json
 import tomllib
+from dataclasses import replace
 from datetime import date
 from decimal import Decimal
 from pathlib import Path
@@ -9,7 +10,7 @@ from pathlib import Path
 import pytest
 
 from tests.support.brands import write_brand
-from tests.support.deals import Deal
+from tests.support.deals import SIZER, Deal
 from tests.support.documents.reading import pdf_text
 from tests.support.questionnaires import returned_project
 from tests.support.tender.schedules import priced, read_form, row_named
@@ -159,7 +160,14 @@ def test_a_known_cost_and_cited_statements_open():
 
 @pytest.mark.slow
 def test_cited_statements_stay_confirmed():
-    deal = Deal(read_project(RELEASES / "81e5a7c3" / "tender.rackwright"))
+    # That release stored no hardware with a draft, so the design stays only while the servers' data does.
+    earlier = read_catalogue(RELEASES / "ca9aae99" / "catalogue.json").parts
+    servers = tuple(
+        server.model_copy(update={name: getattr(earlier[server.id], name) for name in ("bays", "onboard_ports")})
+        for server in SIZER.catalogue.platforms
+    )
+    sizer = replace(SIZER, catalogue=SIZER.catalogue.replaced({"platforms": servers}))
+    deal = Deal(read_project(RELEASES / "81e5a7c3" / "tender.rackwright"), sizer)
     service = TenderService(deal.sizer.size)
     opened = service.open_text("\n".join(answer.requirement for answer in deal.project.tender))
     draft = service.draft_answers(deal.project, opened.requirement_list, deal.offer.date)

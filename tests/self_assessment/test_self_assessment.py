@@ -229,9 +229,9 @@ def test_sold_size_uses_decimal_units() -> None:
 def test_a_short_budget_is_told_the_lowest_price_of_its_choice() -> None:
     selectable = choices_for(with_answers(TWELVE, {"budget.net": 20_000}))
     result = selectable.result
-    assert str(result.shortfall) == "Your choice is about 19,500 EUR over your budget."
+    assert str(result.shortfall) == "Your choice is about 19,300 EUR over your budget."
     assert list(map(str, result.budget_advice)) == [
-        "With smaller reserves, it costs about 38,700 EUR.",
+        "With smaller reserves, it costs about 38,500 EUR.",
         "“No automatic restart” comes close to your budget with trade-offs.",
     ]
     assert [str(note) for note in result.selected.price_notes] == ["From 38,700 with smaller reserves"]
@@ -311,7 +311,7 @@ def test_a_small_practice_chooses_its_size_and_its_backup():
     first = choices_for(with_staff_size(new_project(), "small", ENGLISH))
     assert str(first.result.workload).startswith("For up to 25 staff, we assume 3 virtual servers")
     pair = choices_for(first.projects["takeover"])
-    assert min(other.estimate.rounded for other in pair.result.backups) == 21_900
+    assert min(other.estimate.rounded for other in pair.result.backups) == 21_600
     check_selecting_gives_the_shown_price(pair)
     for project in (first.projects["lossless"], pair.projects["backup-hosted"]):
         offer = make_offer(project, Deal(project).assessment, on=DAY)

@@ -97,7 +97,7 @@ def enumerate_prices(shape, context):
         pcie, ocp = card_slots(platform, variant.sockets)
         many_nvme = sum(osds for parts, osds, _ in pools if parts[0][0].kind == "nvme") > 4
         wired = with_fast_ceph_ports(shape, context) if many_nvme and shape.storage is StorageKind.CEPH else shape
-        network = cache.wiring_for(wired).cheapest_cabling(pcie - needs_hba, ocp)
+        network = cache.wiring_for(wired).cheapest_cabling(pcie - needs_hba, ocp, variant.onboard_ports)
         lanes = 8 * needs_hba + 4 * sum(number for drive, number in drives if drive.kind == "nvme")
         if network is None or lanes + network.cards.lanes > variant.lanes:
             continue

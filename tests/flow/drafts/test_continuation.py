@@ -81,7 +81,7 @@ def test_a_part_that_has_left_the_catalogue_is_asked_about():
 def test_a_renewal_that_exceeds_the_budget_keeps_the_trade_offs():
     deal = deal_of(workload__groups=vm_groups((60, 4, 16, 200)), budget__net=130_000)
     deal = deal_of(workload__groups=deal.project.workload.groups, budget__net=deal.total)
-    subscriptions = deal.design.price.per_year_net * deal.design.price.years
+    subscriptions = sum(line.net for line in deal.design.bill if line.group == "subscriptions") * deal.offer.years
     catalogue = renewed(BUNDLED, 110)
     assert not has_recorded_hardware(sizer_of(catalogue).size(deal.project, DAY, depth="design"), record_of(deal))
     draft = reopened(deal, catalogue)
