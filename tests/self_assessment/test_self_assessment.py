@@ -234,7 +234,7 @@ def test_a_short_budget_is_told_the_lowest_price_of_its_choice() -> None:
         "With smaller reserves, it costs about 38,500 EUR.",
         "“No automatic restart” comes close to your budget with trade-offs.",
     ]
-    assert [str(note) for note in result.selected.price_notes] == ["From 38,700 with smaller reserves"]
+    assert [str(note) for note in result.selected.price_notes] == ["From 38,500 with smaller reserves"]
     raised = choices_for(selectable.projects["cheapest"]).result.selected
     assert (raised.key, raised.estimate.total_net) == ("lossless", result.selected.lowest.estimate.total_net)
     assert raised.estimate.fits
