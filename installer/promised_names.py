@@ -1,4 +1,4 @@
-"""The names in workbooks and templates, as sections of ``docs/exports.md``. They are read from an example's files."""
+"""The names in workbooks and templates for ``docs/exported-files.md``. They are read from an example's files."""
 
 from __future__ import annotations
 

@@ -92,7 +92,7 @@ def render_pages() -> dict[Path, str]:
             )
         },
         "rules.md": {"rules": _rule_tables()},
-        "exports.md": name_sections(),
+        "exported-files.md": name_sections(),
         "glossary.md": {"terms": _glossary(language("en"))},
         "de/glossary.md": {"terms": _glossary(language("de"))},
     }

@@ -13,18 +13,18 @@ pytestmark = pytest.mark.slow
 DOCS = Path(__file__).parents[1] / "docs"
 PAGES = [
     "workload",
-    "existing",
+    "current-setup",
     "sites",
-    "availability",
+    "availability-and-backup",
     "budget",
     "design",
     "offer",
-    "sending",
-    "bill",
-    "plain",
+    "documents",
+    "bill-of-materials",
+    "self-assessment",
     "backup",
-    "licences",
-    "renewal",
+    "microsoft-licences",
+    "renewals",
 ]
 _AMOUNT = r"\d{1,3}(?:,\d{3})+(?:\.\d\d)?"
 """An amount of at least a thousand: 279,181 or 313,505.70."""
@@ -45,10 +45,10 @@ def check_page(name, amounts):
 
 @pytest.mark.parametrize("name", PAGES)
 def test_a_page_at_example_prices(name):
-    check_page(name, getattr(manual_amounts, name)())
+    check_page(name, getattr(manual_amounts, name.replace("-", "_"))())
 
 
-@pytest.mark.parametrize("name", ["prices", "tender"])
+@pytest.mark.parametrize("name", ["prices-and-parts", "tender"])
 def test_a_page_at_the_prices_of_the_sample_list(name, tmp_path):
     sizer = bundled_sizer(tutorial.load_prices(tmp_path))
-    check_page(name, getattr(manual_amounts, name)(sizer))
+    check_page(name, getattr(manual_amounts, name.replace("-", "_"))(sizer))

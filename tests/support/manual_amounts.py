@@ -64,7 +64,7 @@ def workload():
     return [*(_total(_project(), {GROWTH: percent}) for percent in (0, 5, 10)), _total(from_sums), _total(from_count)]
 
 
-def existing():
+def current_setup():
     project = tutorial.with_equipment(_project())
     reusing = with_way(project, MAIN_PLACE, "keep")
     all_new = _total(project)
@@ -90,7 +90,7 @@ def sites():
     return [*amounts, branches.total, price_per_branch(branches.offer, "Branch"), restart.difference_net]
 
 
-def availability():
+def availability_and_backup():
     deal = _deal()
     changes = [price_level("basic", deal.pricer)]
     changes += [price_choice(choice, deal.pricer) for choice in (NO_BACKUP, NO_OFFSITE, PROVIDER_COPY, DISKS, TAPE)]
@@ -138,7 +138,7 @@ def offer():
     return [*amounts, deal.total, deal.offer.costing.margin_net, 310_000, grid_rows(with_fifth_drive.offer)[0].price]
 
 
-def prices(sizer):
+def prices_and_parts(sizer):
     deal = Deal(_project(), sizer)
     gap = find_price_gap(deal.project, deal.offer, sizer.size)
     estimates = [line for line in deal.offer.lines if line.is_estimate]
@@ -146,7 +146,7 @@ def prices(sizer):
     return [*amounts, max(line.unit_net for line in estimates), sum(line.net for line in estimates)]
 
 
-def sending():
+def documents():
     deal = Deal(tutorial.with_node_cost(_project())).send()
     first_total = deal.total
     deal.terms(mode="binding", warranty="3 years, next business day on site")
@@ -161,7 +161,7 @@ def sending():
     return [first_total, *costs.values(), deal.total, deal.total - first_total]
 
 
-def bill():
+def bill_of_materials():
     deal = _deal()
     offer = deal.offer
     items = {line.position: line for line in offer.lines}
@@ -187,7 +187,7 @@ def tender(sizer):
     return [training["unit_net"], *map(round, totals)]
 
 
-def plain():
+def self_assessment():
     deal = Deal(tutorial.self_assessment(ENGLISH), stores_trade_offs=False)
     result = assess_choices(deal.project, deal.assessment, deal.offer, SIZER.size).result
     single, replicated, shared = (choice.estimate.rounded for choice in result.choices)
@@ -202,7 +202,7 @@ def backup():
     return [_surcharge({"rules": {"standard.restore_hours.standard": 8}})]
 
 
-def licences():
+def microsoft_licences():
     design = Deal(with_answers(_project(), {"workload.groups.1.software": ["windows-server"]})).design
     packs, assurance = design.licences_to_buy
     methods = design.windows_licensing
@@ -210,5 +210,5 @@ def licences():
     return [*map(round, (methods.per_vm_net, methods.per_host_net, standard_per_host)), packs.net, assurance.net]
 
 
-def renewal():
+def renewals():
     return [Deal(renewal_project(renewal_only=True)).total]

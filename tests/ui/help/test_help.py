@@ -98,7 +98,7 @@ def test_f1_opens_the_guide_for_the_current_page(open_window: OpenWindow) -> Non
         person.window.actions_["help"].trigger()
         guide = person.window.guide
         assert guide is not None
-        assert guide.page_list.currentItem().text() == str(GUIDE_PAGES[step.id])
+        assert guide.page_list.currentItem().text() == str(step.title)
         assert guide.isVisible()
     guide.close()
     person.window.show_start()
@@ -107,7 +107,7 @@ def test_f1_opens_the_guide_for_the_current_page(open_window: OpenWindow) -> Non
     person.window.start_page.assessment_tile.setFocus()
     person.press("F1")
     assert guide.page_list.currentItem().text() == "Start page"
-    guide.browser.anchorClicked.emit(QUrl("files.md"))
+    guide.browser.anchorClicked.emit(QUrl("files-and-security.md"))
     assert "every three seconds" in guide.browser.toPlainText()
     guide.close()
     person.window.show_project()

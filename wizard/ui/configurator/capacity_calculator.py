@@ -89,7 +89,7 @@ class _DriveSizeField(_ValueField):
 class CapacityTool(ToolDialog):
     """Recalculates on every input, and starts a project with the hardware."""
 
-    guide_page = "start"
+    guide_page = "start-page"
     preferred_size = (900, 560)
     project_chosen = Signal(object)
     """Carries the answers of the new project."""

@@ -20,7 +20,7 @@ from wizard.ui.widgets.scroll import ScrollPage
 class RulesTool(ToolDialog):
     """Each change applies to the project at once."""
 
-    guide_page = "standards"
+    guide_page = "design-standards"
 
     def __init__(self, session: Session, dialogs: Dialogs, parent: QWidget) -> None:
         super().__init__(session, dialogs, parent, tr("Planning rules"))
