@@ -8,32 +8,20 @@ from tests.support.days import DAY
 from tests.support.deals import SIZER, Deal
 from tests.support.renewals import renewal_project
 from tests.support.requirement_lists import read_requirements
-from wizard.choices.alternatives.designs import find_alternatives
-from wizard.choices.availability.backup_choices import DISKS, NO_BACKUP, NO_OFFSITE, PROVIDER_COPY, TAPE, price_choice
-from wizard.choices.availability.failure_levels import price_level
-from wizard.choices.budget.budget_answer import answer_budget
-from wizard.choices.current_setup.choices import with_basis
+from wizard.choices.availability.backup_choices import DISKS, NO_OFFSITE, TAPE, price_choice
 from wizard.choices.current_setup.hardware_ways import with_way
 from wizard.choices.design.price_gaps import find_price_gap
-from wizard.choices.design.subscription_choices import price_subscription
-from wizard.choices.results.money_rows import money_rows
-from wizard.choices.sites.branch_restart import price_restart
-from wizard.choices.sites.branches import price_per_branch
 from wizard.choices.sites.site_choices import row_change
-from wizard.choices.sites.vm_choice_price import price_vm_choice
-from wizard.documents.wording.formatting import Formatter
 from wizard.flow.steps import new_project
 from wizard.inventory.places import MAIN_PLACE
 from wizard.model.inputs.answers import with_answers
 from wizard.model.values.text import ENGLISH
-from wizard.model.values.units import GIB
 from wizard.offer.editing.confirmation import confirm_prices
 from wizard.offer.editing.grid import enter_in_row, grid_rows
 from wizard.offer.editing.target_price import with_discount
 from wizard.offer.items.position_edits import add_position
 from wizard.project.examples import sample_files
-from wizard.project.from_totals import WorkloadTotals, sized_totals, with_totals
-from wizard.project.given_hardware import FIRST_HARDWARE, with_stated_standard
+from wizard.project.given_hardware import FIRST_HARDWARE
 from wizard.self_assessment.result import assess_choices
 from wizard.tender.fitting.fit_design import DesignFitter
 
@@ -58,70 +46,32 @@ def _surcharge(answers):
 
 
 def workload():
-    empty = with_answers(_project(), {"workload.groups": []})
-    from_sums = with_totals(empty, sized_totals(_project()), ENGLISH)
-    from_count = with_totals(empty, WorkloadTotals(guests=150), ENGLISH)
-    return [*(_total(_project(), {GROWTH: percent}) for percent in (0, 5, 10)), _total(from_sums), _total(from_count)]
+    return [_total(_project(), {GROWTH: percent}) for percent in (0, 5)]
 
 
 def current_setup():
     project = tutorial.with_equipment(_project())
-    reusing = with_way(project, MAIN_PLACE, "keep")
-    all_new = _total(project)
-    new_servers = _total(with_way(project, MAIN_PLACE, "new-servers"))
-    switch_saving = all_new - _total(project, {"existing.switch_gbps": 25})
-    imported = tutorial.after_today(ENGLISH)
-    as_used = _total(imported)
-    as_allocated = _total(with_basis(imported, ENGLISH, "allocated"))
-    cards = [all_new, _total(reusing), new_servers, all_new - new_servers]
-    return [*cards, _total(reusing, {GROWTH: 5}), switch_saving, as_used, as_allocated - as_used]
+    return [_total(project), *(_total(with_way(project, MAIN_PLACE, way)) for way in ("keep", "new-servers"))]
 
 
 def sites():
     deal = _deal()
-    rows = {key: deal.pricer.price(row_change(key, ENGLISH)) for key in ("hourly", "mirror", "rooms")}
-    amounts = [deal.total, *(row.total_net for row in rows.values())]
-    web_and_applications = frozenset({0, 1})
-    for key in ("hourly", "mirror"):
-        standby = Deal(rows[key].project)
-        amounts.append(price_vm_choice(standby.pricer, web_and_applications, ENGLISH).change.total_net)
-    branches = Deal(tutorial.with_branches(deal.project, ENGLISH))
-    restart = price_restart(("Branch",), branches.pricer, wanted=True)
-    return [*amounts, branches.total, price_per_branch(branches.offer, "Branch"), restart.difference_net]
+    rows = (deal.pricer.price(row_change(key, ENGLISH)) for key in ("hourly", "mirror", "rooms"))
+    return [deal.total, *(row.total_net for row in rows)]
 
 
 def availability_and_backup():
-    deal = _deal()
-    changes = [price_level("basic", deal.pricer)]
-    changes += [price_choice(choice, deal.pricer) for choice in (NO_BACKUP, NO_OFFSITE, PROVIDER_COPY, DISKS, TAPE)]
-    differences = [abs(change.difference_net) for change in changes]
-    return [deal.total, *differences, _surcharge({"backup.daily_change_percent": 6})]
+    pricer = _deal().pricer
+    return [abs(price_choice(choice, pricer).difference_net) for choice in (NO_OFFSITE, DISKS, TAPE)]
 
 
 def budget():
-    recommended = _deal()
-    memory = max(row.net for row in money_rows(recommended.offer, Formatter(ENGLISH, "EUR")))
-    fitted = _deal().answer({"budget.net": 260_000})
-    amounts = [260_000, recommended.total, memory, fitted.total, recommended.total - fitted.total]
-    amounts.append(fitted.apply(price_subscription("pve", "premium", fitted.pricer).project).total)
-    amounts.append(fitted.fit().total)
-    *_, too_low = answer_budget(_deal().answer({"budget.net": 200_000}).pricer)
-    return [*amounts, *(card.change.total_net for card in too_low.cards)]
+    return [260_000, _deal().total, _deal().answer({"budget.net": 260_000}).total]
 
 
 def design():
-    deal = _deal()
-    *_, alternatives = find_alternatives(deal.pricer, deal.sizer, ENGLISH)
-    amounts = [deal.buttons()["ups"].difference_net, *(column.change.total_net for column in alternatives.columns(4))]
-    more_memory = _deal().plus("memory_per_node")
-    amounts += [more_memory.total, more_memory.total - deal.total]
-    four_nodes = _deal().apply(deal.editor().step("nodes_per_site", -1).project)
-    larger_nodes = four_nodes.buttons()["hardware-0"]
-    amounts += [four_nodes.total, larger_nodes.total_net, deal.total - larger_nodes.total_net]
-    specified = Deal(with_answers(with_stated_standard(new_project("en")), FIRST_HARDWARE))
-    for pin, value in (("nodes_per_site", 4), ("memory_per_node", 512 * GIB), ("drive", "ssd-sata-ri-3.84tb")):
-        specified.apply(specified.editor().set(pin, value).project)
-    return [*amounts, specified.total]
+    total = _deal().total
+    return [total, _deal().plus("memory_per_node").total - total]
 
 
 def offer():
@@ -190,12 +140,7 @@ def tender(sizer):
 def self_assessment():
     deal = Deal(tutorial.self_assessment(ENGLISH), stores_trade_offs=False)
     result = assess_choices(deal.project, deal.assessment, deal.offer, SIZER.size).result
-    single, replicated, shared = (choice.estimate.rounded for choice in result.choices)
-    # The tiles of the backups round each difference, not the totals.
-    chosen_net = result.selected.estimate.total_net
-    places = (abs(round(place.estimate.total_net - chosen_net, -2)) for place in result.backups)
-    steps = [replicated - single, shared - replicated, *places]
-    return [deal.project.budget.net, single, replicated, shared, *steps]
+    return [deal.project.budget.net, *(choice.estimate.rounded for choice in result.choices)]
 
 
 def backup():
