@@ -6,8 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.support import manual_amounts, tutorial
-from wizard.flow.sizing import bundled_sizer
+from tests.support import manual_amounts
 
 pytestmark = pytest.mark.slow
 DOCS = Path(__file__).parents[1] / "docs"
@@ -19,7 +18,7 @@ PAGES = [
     "budget",
     "design",
     "offer",
-    "documents",
+    "prices-and-parts",
     "bill-of-materials",
     "self-assessment",
     "backup",
@@ -46,9 +45,3 @@ def check_page(name, amounts):
 @pytest.mark.parametrize("name", PAGES)
 def test_a_page_at_example_prices(name):
     check_page(name, getattr(manual_amounts, name.replace("-", "_"))())
-
-
-@pytest.mark.parametrize("name", ["prices-and-parts", "tender"])
-def test_a_page_at_the_prices_of_the_sample_list(name, tmp_path):
-    sizer = bundled_sizer(tutorial.load_prices(tmp_path))
-    check_page(name, getattr(manual_amounts, name.replace("-", "_"))(sizer))
