@@ -122,19 +122,19 @@ def _with_current_setup(data, traits):
     return {**data, "existing": existing}
 
 
-def ordinary_deal(seed, code="en"):
+def ordinary_deal(seed, code="en", sizer=SIZER):
     """Return the deal of a seed at its last stage, with the customer's language ``code``."""
     traits = draw_traits(seed)
-    deal = Deal(_project(traits, code))
+    deal = Deal(_project(traits, code), sizer)
     if traits.has_services:
-        days = estimate_service_days(deal.project, deal.hardware, SIZER.rulebook)
+        days = estimate_service_days(deal.project, deal.hardware, sizer.rulebook)
         deal.apply(propose_services(deal.project, days, DAY_RATE, language(code)).project)
     if traits.is_over_budget:
         with_budget(deal, 88).fit()
     if traits.is_revised:
         deal.send().answer({"workload.groups.2.count": deal.project.workload.groups[2].count + 3})
         deal.apply(change_terms(deal.project, discount_percent=4))
-    if traits.has_option and (trials := find_remedies(deal.project, deal.offer.topology, SIZER.size, DAY)):
+    if traits.has_option and (trials := find_remedies(deal.project, deal.offer.topology, sizer.size, DAY)):
         deal.apply(with_remedy_option(random.Random(seed).choice(trials), language(code)))
     return deal
 
