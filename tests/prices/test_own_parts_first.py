@@ -9,6 +9,8 @@ import pytest
 from tests.support.days import DAY
 from tests.support.deals import SIZER, Deal, vm_groups
 from tests.support.prices.own_lists import BUNDLED, project_with, running_cluster, sizer_listing
+from tests.support.prices.server_range import write_server_range
+from tests.support.renewals import renewal_project
 from wizard.choices.configurator.added_parts import added_parts
 from wizard.choices.configurator.keeping import keeping_design
 from wizard.choices.design.design_notices import design_notices
@@ -17,6 +19,7 @@ from wizard.choices.design.price_gaps import PriceGap
 from wizard.cli import main
 from wizard.engine.search.example_parts import part_preference
 from wizard.engine.search.needed_examples import needed_examples
+from wizard.flow.sizing import bundled_sizer
 from wizard.model.inputs.answers import with_answers
 from wizard.model.parts.node_group import replaced_module_count
 from wizard.model.values.text import Text
@@ -220,3 +223,14 @@ def test_an_offer_does_not_call_the_sellers_subscription_price_a_list_price():
     subscription = next(line.part for line in usual.lines if line.part.startswith("pve-"))
     offer = Deal(EIGHT_VMS, sizer_listing((subscription,), "1.16")).offer
     assert "Some subscriptions are at" in str(offer.example_price_note)
+
+
+def test_an_added_node_is_the_sellers_server_even_if_a_card_must_take_its_ocp_slot(tmp_path):
+    catalogue = tmp_path / "catalogue.json"
+    options = ["--bundled-catalogue", "--accept", "--markup", "18", "--on", str(DAY), "--out", str(catalogue)]
+    assert main(["prices", str(write_server_range(tmp_path / "prices.csv")), *options]) == 0
+    design = Deal(renewal_project(), bundled_sizer(catalogue)).design
+    (added,) = (group for group in design.configuration.clusters[0].groups if not group.owned)
+    assert added.chassis.part.number == "EX-DL325"
+    assert [(cards.count, cards.part.slots) for cards in added.cards] == [(2, ("pcie",)), (1, ("ocp",))]
+    assert design.blockers == ()

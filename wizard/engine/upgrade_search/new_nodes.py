@@ -18,9 +18,9 @@ from wizard.engine.part_search.platforms import INFEASIBLE_CENTS, LicenceCost, P
 from wizard.engine.storage.bays_and_boot_drives import boot_mirror_for, cheapest_boot_mirror, cheapest_controller
 from wizard.engine.upgrade_search.plan import ExtensionPlan
 from wizard.engine.violations.capacity import compute_shortfall, required_capacity
-from wizard.model.parts.catalogue import Cpu
-from wizard.model.parts.node_group import BootDevices, Controllers
-from wizard.model.parts.server_options import restrictions_met
+from wizard.model.parts.catalogue import Catalogue, Cpu
+from wizard.model.parts.node_group import BootDevices, Cards, Controllers, NodeGroup
+from wizard.model.parts.server_options import options_for, restrictions_met
 from wizard.model.values.units import GIB, ceil_div, ceil_exact
 
 
@@ -131,16 +131,40 @@ def add_boot_drives_and_controller(
     plan = plan.with_new_nodes(
         boot=BootDevices(part=boot.device, count=boot.quantity), controller=controller and Controllers(part=controller)
     )
-    load = card_load(plan.new[0].changed(cards=node.cards).expansion_cards)
+    with_cards = plan.new[0].changed(cards=node.cards)
     lanes = used_lanes(plan.new[0], plan.context.rules.whole(NVME_LANES_RULE))
     bays = occupied_bays(node)
     return plan, [
         variant
         for variant in variants
         if variant.has_bays_for(bays)
-        and load.slots <= variant.pcie_slots + min(load.slots - load.pcie_only, variant.ocp_slots)
         and lanes <= variant.lanes
+        and _cards_that_fit(with_cards, variant, catalogue) is not None
     ]
+
+
+def _cards_that_fit(node: NodeGroup, variant: PlatformVariant, catalogue: Catalogue) -> tuple[Cards, ...] | None:
+    """Return a node's cards for a server; None if its slots are too few.
+
+    The cards were chosen before the server. If it lacks a PCIe slot, one kind of card changes to the OCP form.
+    """
+    load = card_load(node.expansion_cards)
+    if load.slots > variant.pcie_slots + variant.ocp_slots:
+        return None
+    lacking = load.pcie_only - variant.pcie_slots
+    if lacking <= 0:
+        return node.cards
+    swaps = [
+        (cards, other)
+        for cards in node.cards
+        if cards.part.slots == ("pcie",) and lacking <= cards.count <= variant.ocp_slots
+        for other in options_for(catalogue, variant.platform).adapters
+        if "ocp" in other.slots and other.ports == cards.part.ports
+    ]
+    if not swaps:
+        return None
+    replaced, ocp_card = min(swaps, key=lambda swap: swap[0].count * (swap[1].cents - swap[0].part.cents))
+    return tuple(Cards(part=ocp_card, count=cards.count) if cards is replaced else cards for cards in node.cards)
 
 
 def _cheapest_nodes(
@@ -187,7 +211,11 @@ def _cheapest_nodes(
         return None
     variant, cpu, kit, boot = best
     boot_devices = BootDevices(part=boot.device, count=boot.quantity)
-    return plan.with_new_nodes(**variant.base_components(cpu, kit), boot=boot_devices)
+    parts = variant.base_components(cpu, kit)
+    cards = _cards_that_fit(plan.new[0], variant, plan.context.catalogue)
+    if cards is not None and cards != plan.new[0].cards:
+        parts["cards"] = cards
+    return plan.with_new_nodes(**parts, boot=boot_devices)
 
 
 def _licence_cost(plan: ExtensionPlan) -> LicenceCost | None:
