@@ -195,6 +195,18 @@ def test_the_recovery_time_of_a_branch_names_the_link_that_it_assumes():
     assert "if its link has 50 Mbit/s." in failures_of(deal)["A server fails (3 × Shop)"]
 
 
+@pytest.mark.parametrize("copy", ["hosted", "one-way"])
+def test_the_link_of_an_off_site_copy_is_not_that_of_a_branch(copy):
+    deal = deal_with_sites(SHOPS, backup={"offsite": copy, "offsite_mbps": 50})
+    assert "50 Mbit/s" not in failures_of(deal)["A server fails (3 × Shop)"]
+
+
+@pytest.mark.parametrize(("end", "is_named"), [("Shop", True), ("Depot", False)])
+def test_only_a_link_of_a_branch_gives_its_recovery_time(end, is_named):
+    deal = deal_with_sites(SHOPS, STANDBY, site_links=[{"between": ["Office", end], "gbps": 1}])
+    assert ("1,000 Mbit/s" in failures_of(deal)["A server fails (3 × Shop)"]) == is_named
+
+
 def test_proposed_site_names_follow_the_language_of_the_documents():
     deal = deal_with_sites({**STANDBY, "name": "Standby site"}, customer={"language": "en"})
     total = deal.total

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import replace
 
-from wizard.engine.backup.offsite import offsite_link_mbps
+from wizard.engine.backup.offsite import branch_link_mbps, offsite_link_mbps
 from wizard.engine.cluster.backup_plan import BackupPlan
 from wizard.engine.cluster.network import PortClass
 from wizard.engine.fleet.shared_switches import ports_like, switch_devices
@@ -44,6 +44,8 @@ def backup_for(request: ClusterRequest, backup: BackupPlan | None, context: Cont
         return replace(backup, is_copy_remote=True) if has_remote_copy else backup
     if any(room.name == context.answers.headquarters.name for room in request.rooms):
         return replace(backup, is_on_other_switches=True)
+    if request.role == "branch":
+        return replace(backup, remote=True, link_mbps=branch_link_mbps(context))
     return replace(backup, remote=True, link_mbps=offsite_link_mbps("many-to-one", context))
 
 
