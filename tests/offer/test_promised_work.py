@@ -103,6 +103,13 @@ def test_the_standard_texts_promise_only_the_work_of_this_design(name, sections,
     assert you_do in plain(scope.you_do.standard)
 
 
+def test_the_installation_does_not_promise_to_set_up_an_article():
+    project = tiny_project("cluster")
+    assert "excludes" not in plain(scope_of(project, "installation").we_do.standard)
+    with_firewall = add_position(project, "Firewall", group="other", unit_net=2100)
+    assert plain(scope_of(with_firewall, "installation").we_do.standard).endswith("excludes the items under “Other”.")
+
+
 def test_the_migration_counts_running_guests_and_disks_apart():
     project = tiny_project("server", workload={"groups": [VMS, CONTAINERS, POWERED_OFF]})
     assert plain(scope_of(project, "migration").contents) == "6 VMs and 3 containers, and the disks of 2 more"

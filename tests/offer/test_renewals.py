@@ -44,6 +44,12 @@ def test_an_extension_renews_the_kept_nodes_for_its_term():
     assert [row.product for row in offer.sized.not_renewed] == ["pbs"]
 
 
+def test_subscriptions_that_are_not_renewed_stand_under_the_exclusions():
+    offer = offer_of(renewal_project(NODE_KEYS | {"renew": False}, BACKUP_KEY))
+    pages = words(" ".join(pdf_pages(file_content(offer, "pdf", ENGLISH))))
+    assert "The renewal of 4 existing subscriptions" in pages
+
+
 def test_a_renewal_has_no_topology_and_as_a_bid_no_order_form():
     with pytest.raises(InputFault, match="no topology"):
         offer_of(alone(), topology="hci-ceph")

@@ -348,3 +348,14 @@ def test_each_feature_has_a_consistent_case(feature):
     unlabelled = costs.inputs.keys() - {"months", *OFFER_INPUT_LABELS, *case_input_labels(costs)}
     assert all(costs.inputs[name].headings for name in unlabelled)
     assert abs(offered_part(offer) - offer.once_net - 5 * offer.per_year_net) < Decimal("0.1")
+
+
+def test_a_renewal_for_more_cores_than_are_offered_says_so():
+    (nodes,) = (nodes for nodes in offer_with().design.nodes if nodes.role == "compute")
+    offered = nodes.count * nodes.cores
+
+    def notes(licensed):
+        return " ".join(printed(offer_with(licensed_cores=licensed, renewal_net=9000)).replace("\\xa0", " ").split())
+
+    assert f"today’s {offered + 1} cores; with the {offered} of the new servers" in notes(offered + 1)
+    assert "of the new servers it may cost less" not in notes(offered)

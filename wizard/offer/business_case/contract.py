@@ -33,6 +33,7 @@ def contract_lines(inputs: CaseInputs) -> Iterator[RowPlan]:
     if inputs.platform == "vmware":
         title = Text("VMware renewal")
         _estimate_vmware_price(inputs)
+        _note_fewer_cores(inputs)
     if inputs.values["renewal"].basis != "missing":
         inputs.set("contract", costs.contract_net, inputs.value("renewal"))
     _note_contract_end(inputs)
@@ -49,6 +50,24 @@ def is_renewal_guessed(inputs: CaseInputs) -> bool:
     """Return whether the renewal is neither the entered quote nor the entered contract."""
     entered = (inputs.costs.renewal_net, inputs.costs.contract_net)
     return "renewal" in inputs.values and inputs.value("renewal") not in entered
+
+
+def _note_fewer_cores(inputs: CaseInputs) -> None:
+    """Say so if the renewal pays for more cores than the offered nodes have, since VMware is licensed per core."""
+    design = inputs.offer.design
+    moves_everything = not (inputs.value("old_share") or inputs.value("dropped_share"))
+    if "cores" not in inputs.values or not moves_everything or design.keeps_servers:
+        return
+    licensed = inputs.whole("cores")
+    offered = sum(
+        cluster.count * nodes.count * nodes.cores
+        for cluster in design.clusters
+        for nodes in cluster.nodes
+        if nodes.role == "compute"
+    )
+    if 0 < offered < licensed:
+        text = Text("The renewal is for today’s {n:core|cores}; with the {new} of the new servers it may cost less.")
+        inputs.notes.append(text.filled(n=licensed, new=offered))
 
 
 def _note_contract_end(inputs: CaseInputs) -> None:

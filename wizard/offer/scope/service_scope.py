@@ -133,7 +133,11 @@ class SoldService:
         for saved in self.offer.particulars.service_texts:
             if (saved.service, saved.part) == (self.key, part):
                 return Text("{text}", text=saved.text)
-        return self._text_for_design(part) or _STANDARD_TEXTS.get((self.key or "", part))
+        text = self._text_for_design(part) or _STANDARD_TEXTS.get((self.key or "", part))
+        if (self.key, part) == ("installation", "we_do") and self.offer.has_other_goods:
+            # The days count only the equipment of the design.
+            return Text("{work} This excludes the items under “Other”.", work=text)
+        return text
 
     def _text_for_design(self, part: ScopePart) -> Text | None:
         """Return the standard text for a design of which the usual one would promise too much, or say too little."""

@@ -67,7 +67,7 @@ def _kept_hardware(offer: Offer) -> Iterator[Condition]:
     keeps_servers = any(name.startswith("servers") and state == "sent" for name, state in states.items())
     is_full = any(found.rule in ("capacity", "headroom") and found.cause is None for found in offer.design.deviations)
     if revisions and keeps_servers and is_full:
-        text = Text("This revision keeps the servers of revision {label}.", label=revisions[-1].label)
+        text = Text("This revision keeps the nodes of revision {label}.", label=revisions[-1].label)
         yield Condition(KEPT_KEY, "trade-offs", text)
 
 

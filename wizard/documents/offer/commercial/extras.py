@@ -7,7 +7,7 @@ from dataclasses import dataclass, replace
 from decimal import Decimal
 
 from wizard.documents.blocks import CHECKBOX, UNKNOWN_MARK, Block, Column, Heading, Paragraph, Row, Table
-from wizard.documents.offer.commercial.bill import MAX_CHOICES, line_location
+from wizard.documents.offer.commercial.bill import MAX_CHOICES, example_mark, line_location
 from wizard.documents.offer.phrases.everyday_words import in_everyday_words
 from wizard.documents.offer.source import DocumentSource
 from wizard.documents.wording.formatting import MAX_NAME_LENGTH, NBSP, round_to_two_digits, truncate_line
@@ -63,7 +63,8 @@ def _remedy_choice(source: DocumentSource, remedy: Remedy) -> OfferChoice:
                 formatter.render(Text("{amount:+number}", amount=round_to_two_digits(amount)))
             )
             return f"≈{NBSP}{rounded}"
-        return formatter.estimate(amount, signed=True)
+        lines = (line for line in source.offer.lines if line.position in remedy.positions)
+        return formatter.estimate(amount, signed=True) + example_mark(source, lines)
 
     return OfferChoice(
         title=formatter.render(remedy.title),
@@ -101,7 +102,7 @@ def _option_choice(source: DocumentSource, line: OfferLine) -> OfferChoice:
         notes.append(f"{render(Text('Change in total'))} {formatter.estimate(change, signed=True)}")
     else:
         change_per_period = change if is_one_off else to_cents(change / offer.years)
-        amount = formatter.estimate(change_per_period, signed=True)
+        amount = formatter.estimate(change_per_period, signed=True) + example_mark(source, [line])
     return OfferChoice(
         title=truncate_line(source.format_sentence(line.text), MAX_NAME_LENGTH),
         note=" · ".join(filter(None, notes)),

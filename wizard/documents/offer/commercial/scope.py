@@ -193,6 +193,8 @@ def excluded_items(source: DocumentSource) -> Iterator[Text]:
     yield from _excluded_rack(source, [line for line in lines if line.counted])
     if source.offer.arrays_without_support:
         yield Text("Support contract for the storage system")
+    if source.offer.sized.not_renewed:
+        yield Text("The renewal of {n:existing subscription|existing subscriptions}", n=_count_not_renewed(source))
     yield from source.offer.exclusions
     if has_forum_support_only(source.offer):
         yield Text("Proxmox support, other than the forum")
@@ -206,6 +208,10 @@ def excluded_items(source: DocumentSource) -> Iterator[Text]:
         yield Text("The Internet line")
     elif not (backup.is_sold or source.offer.design.has_items_only):
         yield Text("Backup")
+
+
+def _count_not_renewed(source: DocumentSource) -> int:
+    return sum(row.count for row in source.offer.sized.not_renewed)
 
 
 def _describe_excluded_licences(source: DocumentSource, lines: list[OfferLine]) -> Text:
@@ -280,7 +286,4 @@ def _excluded_rack(source: DocumentSource, sold: list[OfferLine]) -> Iterator[Te
 def _excluded_goods(source: DocumentSource, goods: Text) -> Text:
     """Return an exclusion of goods. A custom item may be a rack or a licence, and its name does not decide that."""
     offer = source.offer
-    has_other_goods = any(
-        line.counted and line.own and line.group == "other" and not line.services for line in offer.lines
-    )
-    return except_listed_items(goods) if has_other_goods and not offer.is_sent_without_marks else goods
+    return except_listed_items(goods) if offer.has_other_goods and not offer.is_sent_without_marks else goods
