@@ -31,7 +31,7 @@ COUNT = "workload.groups.0.count"
 PREMIUM = {"preferences.subscription": "premium"}
 NAME = {"customer.name": "Example Ltd"}
 KEEPS_CEPH = 142_000
-LOSES_DATA = 130_000
+LOSES_DATA = 125_000
 
 
 def sixty_vms(budget, **options):

@@ -21,6 +21,7 @@ from wizard.flow.outcome import main_site_design
 from wizard.model.inputs.project import Project
 from wizard.model.parts.catalogue import ConfiguredPlatform
 from wizard.model.results.hand_changes import name_changes, resting_changes
+from wizard.model.results.side_changes import describe_side_changes
 from wizard.persistence.projects import project_text, read_project
 
 EXAMPLES = ROOT / "templates" / "examples"
@@ -109,7 +110,10 @@ def test_every_priced_choice_gives_its_total(name):
         if choice.with_licences is not None:
             assert total_with_licences(after) - total_with_licences(deal.offer) == choice.with_licences, choice[:2]
         if choice.change is not None:
-            check_side_changes(str(choice.change.describe_side_changes()), deal.design, after.sized)
+            words = choice.change.describe_side_changes()
+            if choice[:2] == ("sites", "copy"):  # It is priced in two steps, so its row compares the designs itself.
+                words = describe_side_changes(deal.design, choice.change.design)
+            check_side_changes(str(words), deal.design, after.sized)
             check_hand_changes(deal, choice.change, after.sized)
         # An option to meet the budget also fits the design again, so it is another click than the answer alone.
         is_fitted_again = choice.project.budget.concessions != deal.project_to_edit.budget.concessions

@@ -8,6 +8,7 @@ from decimal import Decimal
 import pytest
 
 from tests.support.days import DAY
+from tests.support.engine.handful import catalogue_without_onboard_ports
 from tests.support.engine.projects import make_context
 from tests.support.offers.sent_examples import (
     EXAMPLES,
@@ -82,14 +83,16 @@ def test_price_changes_alter_neither_a_sent_revision_nor_its_handover(name):
 @pytest.mark.slow
 @pytest.mark.parametrize("name", EXAMPLES)
 def test_hardware_of_an_older_revision_is_rebuilt_from_its_positions(name):
-    """Earlier releases had no items by location; ``tests/data/releases`` has their designs with several."""
-    project = sent_project(name)
+    """Earlier releases had neither onboard ports nor items by location; ``tests/data/releases`` has their fleets."""
+    project = sent_project(name, has_onboard_ports=False)
     (revision,) = project.revisions
     offer = offer_of(as_older_release(project), changed_prices(name))
     assert (offer.revision, offer.total_net) == ("A", revision.total_net)
     assert positions_of(offer) == positions_of(offer_of(project))
     if revision.topology not in ("fleet", "extension") and not any(item.location for item in revision.positions):
-        rebuilt = configuration_from_positions(revision, make_context(revision.asked))
+        rebuilt = configuration_from_positions(
+            revision, make_context(revision.asked, catalogue_without_onboard_ports())
+        )
         assert rebuilt.clusters[0].groups == revision.configuration.clusters[0].groups
         assert rebuilt.backup == revision.configuration.backup
         assert offer.design.blockers == ()
@@ -192,7 +195,7 @@ def test_later_rules_do_not_change_the_promised_figures():
 
 @pytest.mark.slow
 def test_older_revision_is_handed_over_with_warnings_if_later_rules_reject_it():
-    project = as_older_release(sent_project("small-company-ha"))
+    project = as_older_release(sent_project("small-company-ha", has_onboard_ports=False))
     stricter = Sizer(SIZER.catalogue, SIZER.rulebook.with_changes({"default.vcpus_per_core": 1}))
     design = offer_of(project, stricter).design
     assert "would not offer the hardware of revision A" in str(design.findings[0].text)

@@ -201,7 +201,7 @@ def test_a_bid_without_vms_qualifies_its_figures() -> None:
     assert "may be longer" in labels["restart/automatic"]
     assert "assumed" in labels["oldest"]
     assert "Corosync" in labels["quorum"]
-    assert {"installed ports/25/SFP28", "installed ports/1/RJ45"} <= labels.keys()
+    assert {"installed ports/25/SFP28", "installed ports/10/RJ45"} <= labels.keys()
     assert backup_row(offer.design).load is None
     assert str(key_facts(offer)[0].value).endswith(" TB) usable")
     assert any("read-intensive, Samsung PM893" in product.text for product in propose_products(offer, ENGLISH))

@@ -7,6 +7,7 @@ from decimal import Decimal
 from functools import cache
 
 from tests.support.days import DAY
+from tests.support.deals import sizer_without_onboard_ports
 from tests.support.paths import DATA, DEALS
 from wizard.flow.offers import make_offer
 from wizard.flow.sizing import bundled_sizer
@@ -27,9 +28,10 @@ LATER = DAY + timedelta(days=3)
 
 
 @cache
-def sent_project(name, **terms):
+def sent_project(name, *, has_onboard_ports=True, **terms):
     project = change_terms(read_project(EXAMPLES[name]), vendor="Systemhaus Beispiel GmbH", **terms)
-    frozen = freeze_revision(project, offer_of(project, SIZER, DAY), ENGLISH)
+    sizer = SIZER if has_onboard_ports else sizer_without_onboard_ports()
+    frozen = freeze_revision(project, offer_of(project, sizer, DAY), ENGLISH)
     return Project.model_validate_json(project_text(frozen))
 
 
