@@ -20,7 +20,6 @@ from tests.support.ui.guide_pictures import GUIDE_PICTURES_FOLDER, guide_picture
 from wizard.assets import AssetKind, asset_folder
 from wizard.flow.quoting import Paper, file_content
 from wizard.flow.sizing import bundled_sizer
-from wizard.model.values.text import Text
 from wizard.persistence.languages import language
 from wizard.self_assessment.result import with_self_assessment
 from wizard.sending.preparing import build_full_offer
@@ -57,11 +56,10 @@ def _save_documents(code: str) -> None:
     typed = build_full_offer(deal.project, deal.complete, deal.sizer.size, on=sample.DAY)
     bill = file_content(typed, "pdf", locale, paper=Paper(edition="bill"))
     _save_page(content, 0, f"page-1-{code}.png")
-    heading = Text("From raw to usable storage").render(locale)
-    sizing = next(index for index, page_text in enumerate(pdf_pages(bill)) if heading in page_text)
-    for index, name in ((0, "bill"), (1, "bill-parts"), (sizing, "bill-sizing")):
-        _save_page(bill, index, f"{name}-{code}.png")
+    _save_page(bill, 0, f"bill-{code}.png")
     if code == "en":
+        sizing = next(index for index, text in enumerate(pdf_pages(bill)) if "From raw to usable storage" in text)
+        _save_page(bill, sizing, "bill-sizing-en.png")
         for edition, kind in (
             ("bill", "pdf"),
             ("bill", "xlsx"),

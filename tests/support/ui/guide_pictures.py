@@ -24,9 +24,7 @@ from tests.support.ui.waiting import wait_while
 from wizard import app
 from wizard.assets import AssetKind, asset_folder
 from wizard.documents.drawings.scene import Label
-from wizard.flow.sizing import bundled_sizer
 from wizard.flow.steps import StepId
-from wizard.inventory.pasting import PastedTable
 from wizard.model.inputs.answers import with_answers
 from wizard.persistence.languages import language
 from wizard.project.examples import sample_files
@@ -40,8 +38,6 @@ from wizard.ui.widgets.graphics.drawing import SceneWidget
 from wizard.ui.widgets.results.device_board import DeviceBoard
 
 GUIDE_PICTURES_FOLDER: Final = asset_folder(AssetKind.MANUAL) / "pictures"
-_WIDTH: Final = 700
-"""Maximum width that the guide displays without scaling."""
 _TOOL_WIDTH: Final = 1000
 _WINDOW_SIZE: Final = (940, 900)
 """Narrow enough that a page is as wide as a picture."""
@@ -49,10 +45,6 @@ _WIDE_WINDOW_SIZE: Final = (1366, 768)
 _LOW_WINDOW_SIZE: Final = (1366, 680)
 _HIGH_WINDOW_SIZE: Final = (1366, 900)
 _PRICING_TIMEOUT_MS: Final = 120_000
-_SERVERS: Final = {
-    "en": "DC01\t2\t8 GB\t80 GB\nFILE01\t4\t16 GB\t2.4 TB\nERP-DB\t8\t96 GB\t900 GB\n",
-    "de": "DC01\t2\t8 GB\t80 GB\nFILE01\t4\t16 GB\t2,4 TB\nERP-DB\t8\t96 GB\t900 GB\n",
-}
 
 
 @dataclass(frozen=True, slots=True)
@@ -117,7 +109,7 @@ def guide_pictures(qapp: QApplication, theme: Theme, code: str) -> Iterator[Guid
         yield GuidePicture("start", window.start_page, 680)
         yield from _tutorial_pictures(qapp, window, code)
         yield from _variation_pictures(qapp, window, code)
-        yield from _import_pictures(qapp, window, code)
+        yield from _price_list_pictures(window)
         window.session.set_plain(plain=True)
         wait_for_pending_steps(window)
         window.session.open(tutorial.self_assessment(language(code)), None)
@@ -178,28 +170,13 @@ def _variation_pictures(qapp: QApplication, window: MainWindow, code: str) -> It
     yield GuidePicture("budget", _show_step(qapp, window, StepId.BUDGET), 690)
     window.session.open(tutorial.with_equipment(deal), None)
     yield GuidePicture("equipment", _show_step(qapp, window, StepId.EXISTING), 650)
-    window.session.open(tutorial.with_branches(deal, language(code)), None)
-    yield GuidePicture("branches", _show_step(qapp, window, StepId.SITES), 610)
     window.resize(*_WIDE_WINDOW_SIZE)
 
 
-def _import_pictures(qapp: QApplication, window: MainWindow, code: str) -> Iterator[GuidePicture]:
-    """Yield the imports of a pasted list, of the sample inventory and of the sample prices."""
-    yield from _review_dialog_pictures(window, code)
-    window.session.open(tutorial.after_today(language(code)), None)
-    yield GuidePicture("today", _show_step(qapp, window, StepId.EXISTING), 640)
-    yield from _price_list_pictures(window)
-
-
 def _own_price_pictures(qapp: QApplication, theme: Theme, code: str, folder: Path) -> Iterator[GuidePicture]:
-    """Yield the VMware replacement and the tender, both at the prices of the sample list."""
-    sizer = bundled_sizer(tutorial.load_prices(folder, "--use"))
+    """Yield the tender at the prices of the sample list."""
+    tutorial.load_prices(folder, "--use")
     window = _open_window(theme, code, _WIDE_WINDOW_SIZE)
-    project = tutorial.with_further_answers(tutorial.after_today(language(code)), sizer)
-    window.session.open(project, None)
-    yield GuidePicture("recommendation", _show_step(qapp, window, StepId.DESIGN))
-    window.session.open(tutorial.completed(project, sizer, language(code)), None)
-    yield GuidePicture("offer", _show_step(qapp, window, StepId.OFFER))
     window.session.open(tutorial.typed_deal(language(code)), None)
     _show_step(qapp, window, StepId.WORKLOAD)
     yield from _tender_pictures(window)
@@ -214,18 +191,6 @@ def _drill_pictures(window: MainWindow) -> Iterator[GuidePicture]:
     wait_for_tool(tool)
     yield GuidePicture("drill", tool)
     tool.reject()
-
-
-def _review_dialog_pictures(window: MainWindow, code: str) -> Iterator[GuidePicture]:
-    """Yield the import review dialog for a list without a header row."""
-    lines = [line.split("\t") for line in _SERVERS[code].splitlines()]
-    machine_list = PastedTable(lines, {"vcpus": ()}).as_machine_list(language(code))
-    assert machine_list is not None
-    dialog = window.files.inventories.open_review_dialog(machine_list)
-    dialog.resize(_WIDTH, dialog.height())
-    wait_for_pending_steps(window)
-    yield GuidePicture("columns", dialog)
-    dialog.reject()
 
 
 def _price_list_pictures(window: MainWindow) -> Iterator[GuidePicture]:

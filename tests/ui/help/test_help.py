@@ -79,7 +79,9 @@ def _mask_values(text: str) -> str:
 @pytest.mark.parametrize("code", ["en", "de"])
 def test_guide_pictures_are_up_to_date(qapp: QApplication, theme: Theme, code: str) -> None:
     """Regenerate outdated pictures with ``python -m tests.support.ui.screenshots OUT --guide``."""
-    file_names = {f"{page}-{code}.png" for page in ("page-1", "bill", "bill-sizing", "bill-parts")}
+    file_names = {f"{page}-{code}.png" for page in ("page-1", "bill")}
+    if code == "en":  # Only the README shows it.
+        file_names.add("bill-sizing-en.png")
     for shot in guide_pictures(qapp, theme, code):
         file_names.add(f"{shot.name}-{code}.png")
         with Image.open(GUIDE_PICTURES_FOLDER / f"{shot.name}-{code}.png") as picture:
