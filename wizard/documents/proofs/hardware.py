@@ -66,7 +66,8 @@ def server_proofs(offer: Offer, nodes: list[NodeSet]) -> Iterator[Proof]:
     elif len(design.active_sites) > 1:
         # A buyer who asks for a number of nodes may mean those of one cluster, so their sum proves nothing.
         label = Text("Servers for VMs in all clusters")
-        yield Proof("servers", "compute", label, number_text(count), key=f"servers/{count}/clusters")
+        # Its own subject keeps it from rows, and its key keeps the links that bidders have stored.
+        yield count_proof("servers in all clusters", "compute", label, count, key="servers")
         label = Text("Servers for VMs in the main cluster")
         yield count_proof("servers", "compute", label, design.main.design.node_count, partial=True, key="servers/main")
     else:
