@@ -117,7 +117,7 @@ def measure_navigation(timer: ActionTimer) -> None:
     timer.do("why: the cores", window.view.panel.figures["cores"].click)
     timer.do("why: the storage", window.view.panel.figures["storage"].click)
     timer.page_at(StepId.DESIGN, RecommendationPage)
-    timer.do("user guide", lambda: window._show_guide("start"))
+    timer.do("user guide", lambda: window._show_guide("start-page"))
     for name in ("workload", "glossary", "keys"):
         timer.do(f"user guide: {name}", lambda name=name: window._show_guide(name))
     window.guide.close()

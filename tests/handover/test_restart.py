@@ -6,7 +6,7 @@ from itertools import combinations
 
 import pytest
 
-from tests.support.deals import Deal
+from tests.support.deals import Deal, sizer_without_onboard_ports
 from tests.support.documents.once import pdf
 from tests.support.documents.reading import pdf_text
 from tests.support.engine.drills import find_scenario
@@ -173,7 +173,7 @@ def two_failures(**pins):
 def test_memory_that_is_bought_for_a_restart_names_its_vm():
     handover = Handover(two_failures())
     assert handover.problems() == {}
-    for_seller = Deal(two_failures()).assessment.recommendation
+    for_seller = Deal(two_failures(), sizer_without_onboard_ports()).assessment.recommendation
     assert "could not restart db 1 (256 GiB) after a failure" in str(for_seller)
 
 
