@@ -11,7 +11,7 @@ from tests.benchmarks.runs import RUNS, print_runs
 from tests.benchmarks.scale import scaled
 from tests.support.deals import Deal
 from tests.support.prices.server_range import write_server_range
-from tests.support.renewals import renewal_project
+from tests.support.renewals import CEPH_NODES, renewal_project
 from wizard.api import write_project
 from wizard.persistence.projects import read_project
 
@@ -20,19 +20,7 @@ SAMPLE_EXPORT = ROOT / "templates" / "samples" / "sample-rvtools.xlsx"
 
 def write_kept_ceph_nodes(path, nodes):
     """Write a deal whose running Ceph cluster needs more memory and drives for a new application."""
-    server = {
-        "name": "PowerEdge R7615",
-        "count": nodes,
-        "cpu": "EPYC 9354P",
-        "sockets": 1,
-        "cores": 32,
-        "memory": "384 GiB",
-        "memory_modules": 12,
-        "free_memory_slots": 0,
-        "drives": [{"count": 3, "size": "3.84 TB", "kind": "flash", "nvme": True}],
-        "free_bays": 7,
-        "ports": [{"count": 4, "gbps": 25}, {"count": 2, "gbps": 1}],
-    }
+    server = CEPH_NODES | {"count": nodes, "year": None}
     rows = [
         {"name": "Running", "count": 22 * nodes, "vcpus": 4, "memory": "12 GiB", "disk": "200 GiB"},
         {"name": "New", "count": 8 * nodes, "vcpus": 4, "memory": "24 GiB", "disk": "250 GiB"},

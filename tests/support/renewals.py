@@ -7,7 +7,7 @@ from wizard.model.inputs.project import Project
 RENEWAL_DAY = date(2027, 1, 5)
 NODE_KEYS = {"level": "standard", "count": 3, "due": "2027-03-01"}
 BACKUP_KEY = {"product": "pbs", "level": "basic", "count": 1, "due": "2027-09-15"}
-_NODES = {
+CEPH_NODES = {
     "name": "PowerEdge R7615",
     "count": 3,
     "cpu": "EPYC 9354P",
@@ -30,7 +30,7 @@ _GROUPS = [
 def renewal_project(*rows, **existing):
     """Return the project with these rows of subscriptions, by default those of the nodes and of a backup server."""
     cluster = {
-        "servers": [_NODES],
+        "servers": [CEPH_NODES],
         "switch_gbps": 25,
         "keep_nodes": True,
         "hypervisor": "proxmox",
