@@ -193,8 +193,9 @@ def excluded_items(source: DocumentSource) -> Iterator[Text]:
     yield from _excluded_rack(source, [line for line in lines if line.counted])
     if source.offer.arrays_without_support:
         yield Text("Support contract for the storage system")
-    if source.offer.sized.not_renewed:
-        yield Text("The renewal of {n:existing subscription|existing subscriptions}", n=_count_not_renewed(source))
+    not_renewed = sum(row.count for row in source.offer.sized.not_renewed)
+    if not_renewed:
+        yield Text("The renewal of {n:existing subscription|existing subscriptions}", n=not_renewed)
     yield from source.offer.exclusions
     if has_forum_support_only(source.offer):
         yield Text("Proxmox support, other than the forum")
@@ -208,10 +209,6 @@ def excluded_items(source: DocumentSource) -> Iterator[Text]:
         yield Text("The Internet line")
     elif not (backup.is_sold or source.offer.design.has_items_only):
         yield Text("Backup")
-
-
-def _count_not_renewed(source: DocumentSource) -> int:
-    return sum(row.count for row in source.offer.sized.not_renewed)
 
 
 def _describe_excluded_licences(source: DocumentSource, lines: list[OfferLine]) -> Text:
