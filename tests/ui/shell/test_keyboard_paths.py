@@ -3,6 +3,8 @@
 import pytest
 from PySide6.QtWidgets import QPushButton
 
+from tests.support.ui.waiting import wait_while
+from wizard.choices.budget.budget_answer import BudgetAnswer
 from wizard.flow.steps import StepId
 from wizard.ui.widgets.fields.form import FormField
 
@@ -44,3 +46,26 @@ def test_design_is_named_after_its_heading_and_leaves_no_card_on_other_tabs(pers
     for name in ("more-hardware", "view-sizing"):
         person.click(person.found(QPushButton, name))
     assert not page.load.isVisible()
+
+
+def test_budget_columns_that_arrive_later_do_not_push_the_focused_field_out_of_view(person):
+    person.window.resize(1366, 720)
+    person.go(StepId.BUDGET)
+    person.wait()
+    pricer = person.window.view.stack.currentWidget().answer.pricer
+    assert wait_while(lambda: pricer.busy)
+    columns = pricer.prices
+
+    def deliver(answer):
+        pricer.prices = answer
+        pricer.priced.emit(answer)
+        person.rest()
+
+    deliver(BudgetAnswer(is_complete=True))
+    more = person.found(QPushButton, "more-answers")
+    more.setFocus()
+    person.press("Space")
+    person.press("Tab")
+    field = person.focus()
+    deliver(columns)
+    assert field.visibleRegion().boundingRect() == field.rect()

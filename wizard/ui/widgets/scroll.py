@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
+from contextlib import contextmanager
 from time import monotonic
 from typing import TYPE_CHECKING, Final
 
@@ -114,11 +116,38 @@ def lay_out_now(widget: QWidget) -> None:
         ancestor = ancestor.parentWidget()
 
 
-def scroll_into_view(content: QWidget, link: QWidget) -> None:
-    """Scroll down to show as much of newly opened content as fits, without losing sight of the link above it."""
-    page = content.parentWidget()
+def _page_around(widget: QWidget) -> QScrollArea | None:
+    page = widget.parentWidget()
     while page is not None and not isinstance(page, QScrollArea):
         page = page.parentWidget()
+    return page
+
+
+@contextmanager
+def focus_held_below(changing: QWidget) -> Iterator[None]:
+    """Keep a focused control below a widget at its place on screen while that widget grows or shrinks."""
+    page = _page_around(changing)
+    focused = QApplication.focusWidget()
+    if page is None or focused is None or not _is_shown_below(focused, changing, page):
+        yield
+        return
+    top_before = focused.mapTo(page, QPoint()).y()
+    yield
+    for widget in (changing, focused):
+        lay_out_now(widget)
+    bar = page.verticalScrollBar()
+    bar.setValue(bar.value() + focused.mapTo(page, QPoint()).y() - top_before)
+
+
+def _is_shown_below(control: QWidget, other: QWidget, page: QScrollArea) -> bool:
+    if not page.viewport().isAncestorOf(control) or other.isAncestorOf(control) or control.visibleRegion().isEmpty():
+        return False
+    return control.mapTo(page, QPoint()).y() > other.mapTo(page, QPoint()).y()
+
+
+def scroll_into_view(content: QWidget, link: QWidget) -> None:
+    """Scroll down to show as much of newly opened content as fits, without losing sight of the link above it."""
+    page = _page_around(content)
     if page is None:
         return
     lay_out_now(content)
