@@ -75,6 +75,9 @@ class _EveryPart:
 
 def undecided_price_gap(project: Project, assessment: Assessment, size: SizeFunction, on: date) -> PriceGap | None:
     """Return a saving that is so large that the vendor must take or decline it, unless that has happened."""
+    # “Only my parts” changes the design, so other examples would save money. They are declined too.
+    if project.preferences.only_own_parts and project.offer.declined_parts:
+        return None
     try:
         offer = make_offer(project, assessment, on=on, view="internal", size=size)
     except InputFault:
