@@ -89,7 +89,7 @@ def test_a_slow_module_is_used_only_without_a_fast_one_and_with_a_warning():
 @pytest.mark.parametrize(
     ("without", "named"),
     [
-        ("DAC", "parts: 25 Gbit/s DAC cable, 3 m."),
+        ("DAC", "; 25 Gbit/s DAC cable, 3 m."),
         ("RDIMM", "GB DDR5 RDIMM module for ProLiant Compute DL380 Gen12 8SFF"),
         ("PCIe", "PCIe card with "),
     ],

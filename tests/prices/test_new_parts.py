@@ -95,7 +95,7 @@ def test_a_missing_part_that_makes_the_design_dearer_is_named_with_its_saving(tm
     )
     assert gap.saving_net > offer.total_net / 50
     assert str(gap.text).startswith("Your price list lacks parts")
-    assert "at example prices. Backup server: " in str(gap.text)
+    assert ". Backup server: " in str(gap.text)
 
 
 @pytest.mark.slow

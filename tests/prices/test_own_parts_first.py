@@ -15,7 +15,7 @@ from wizard.choices.configurator.added_parts import added_parts
 from wizard.choices.configurator.keeping import keeping_design
 from wizard.choices.design.design_notices import design_notices
 from wizard.choices.design.design_prices import FurtherPrices
-from wizard.choices.design.price_gaps import PriceGap
+from wizard.choices.design.price_gaps import PriceGap, undecided_price_gap
 from wizard.cli import main
 from wizard.engine.search.example_parts import part_preference
 from wizard.engine.search.needed_examples import needed_examples
@@ -29,6 +29,8 @@ from wizard.prices.price_lists.price_list_import import with_prices
 
 OPTIONS = ("epyc-9124", "epyc-9354p", "ram-rdimm-32", "ram-rdimm-64", "ssd-nvme-ri-3.84tb", "hdd-16tb")
 RANGE = (*OPTIONS, "sr655-v3")
+FLASH_RANGE = ("as-1115cs", "epyc-9354p", "ram-rdimm-64", "ssd-nvme-ri-3.84tb")
+THIRTY_VMS = project_with(vm_groups((30, 4, 16, 200)))
 EIGHT_VMS = project_with(vm_groups((8, 2, 8, 150)))
 MANY_VMS = project_with(vm_groups((120, 4, 16, 200)))
 INTEL = {"name": "PowerEdge R750", "cpu": "Xeon Gold 6326", "sockets": 2, "year": 2022, "slots": 32}
@@ -101,6 +103,16 @@ def test_declining_a_saving_also_ends_the_competition_of_examples(own, is_set):
 
 
 @pytest.mark.slow
+def test_a_seller_who_has_answered_only_my_parts_is_not_asked_about_other_parts():
+    project = with_answers(EIGHT_VMS, {"preferences.only_own_parts": True, "offer.declined_parts": ["hdd-4tb"]})
+    sizer = sizer_listing(RANGE)
+    assessment = sized(project, sizer)
+    assert undecided_price_gap(project, assessment, sizer.size, DAY) is None
+    never_asked = with_answers(EIGHT_VMS, {"preferences.only_own_parts": True})
+    assert undecided_price_gap(never_asked, assessment, sizer.size, DAY) is not None
+
+
+@pytest.mark.slow
 def test_a_few_prices_leave_no_channels_empty_that_an_example_module_would_fill():
     project = project_with(vm_groups((20, 4, 16, 200)))
     pinned = with_answers(project, {"preferences.platform": "sr655-v3"})
@@ -110,7 +122,7 @@ def test_a_few_prices_leave_no_channels_empty_that_an_example_module_would_fill(
 
 @pytest.mark.parametrize(("level", "factor"), [("0.5", "1.15"), ("1.3", "1.495")])
 def test_examples_compete_at_the_price_level_plus_the_margin_but_never_below_their_price(level, factor):
-    last_resorts, handicaps = preference(("ram-rdimm-32",), level)
+    last_resorts, handicaps, _ = preference(("ram-rdimm-32",), level)
     assert not last_resorts
     others = [module.id for module in BUNDLED.memory if module.id != "ram-rdimm-32"]
     assert dict(handicaps) == dict.fromkeys(others, Fraction(factor))
@@ -153,6 +165,38 @@ def test_an_own_server_that_is_too_small_does_not_distort_the_design_and_is_name
     project.write_text(MANY_VMS.model_dump_json(exclude_defaults=True), encoding="utf-8")
     assert main(["size", str(project), "--brief", "--catalogue", str(tmp_path / "own.json")]) == 0
     assert sentence in " ".join(capsys.readouterr().out.split())
+
+
+def nodes_and_backup(own, **answers):
+    """Return the parts of the nodes, and the backup's server and kind of drive."""
+    design = sized(with_answers(THIRTY_VMS, answers), sizer_listing(own)).chosen
+    server = design.configuration.backup.servers
+    nodes = {line.part for line in design.bill if line.group == "nodes"}
+    return nodes, server.chassis.part, server.pools[0].drives[0].part.kind
+
+
+def test_a_list_without_a_backup_server_gets_an_example_with_hard_disks_and_keeps_its_nodes():
+    nodes, server, drive_kind = nodes_and_backup(FLASH_RANGE)
+    assert (server.id, drive_kind) == ("backup-2u-8lff", "hdd")
+    assert set(FLASH_RANGE) <= nodes
+    only_own_nodes, server, drive_kind = nodes_and_backup(FLASH_RANGE, **{"preferences.only_own_parts": True})
+    assert (only_own_nodes, server.id, drive_kind) == (nodes, "as-1115cs", "nvme")
+
+
+def test_an_own_backup_server_without_own_hard_disks_gets_example_ones():
+    _, server, drive_kind = nodes_and_backup((*FLASH_RANGE, "sr655-v3-12lff"))
+    assert (server.id, drive_kind) == ("sr655-v3-12lff", "hdd")
+
+
+def test_no_server_of_another_manufacturer_fills_the_gap_for_backups():
+    examples = preference(FLASH_RANGE).backup_examples
+    assert {"backup-2u-8lff", "as-2015cs"} <= examples
+    assert examples.isdisjoint({"dl380-g12-12lff", "r7615-12lff"})
+
+
+def test_no_example_competes_for_the_backup_beside_an_own_server_with_hard_disks():
+    assert not preference((*FLASH_RANGE, "sr655-v3-12lff", "hdd-16tb")).backup_examples
+    assert "backup-2u-8lff" in preference((*FLASH_RANGE, "hdd-16tb")).backup_examples
 
 
 def test_an_own_backup_server_holds_the_backups_beside_example_nodes():

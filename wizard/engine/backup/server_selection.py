@@ -179,12 +179,13 @@ def cheapest_backup_server(
 
 
 def _own_beside_examples(search_cache: SearchCache) -> list[PlatformVariant]:
-    """Return the vendor's servers if example servers compete, which must not displace one that holds the backups."""
+    """Return the vendor's backup servers if examples compete, which must not displace one that holds the backups."""
     catalogue = search_cache.context.catalogue
     variants = search_cache.backup_variants
     if not any(variant.platform.id in catalogue.competing_examples for variant in variants):
         return []
-    return [variant for variant in variants if catalogue.is_listed_by_vendor(variant.platform)]
+    own = (variant for variant in variants if catalogue.is_listed_by_vendor(variant.platform))
+    return [variant for variant in own if variant.platform.is_made_for_backups]
 
 
 def _racks_in_place_of(server: BackupServer, search_cache: SearchCache) -> list[PlatformVariant]:

@@ -36,7 +36,9 @@ def proposer_for(
     prices = OfferPrices(project.offer, catalogue.currency, catalogue)
     priced = _at_selling_prices(project, catalogue, rules)
     preference = part_preference(project, catalogue, rules, on)
-    return Proposer(priced, rules, on, prices, total, preference.last_resorts, preference.handicaps)
+    return Proposer(
+        priced, rules, on, prices, total, preference.last_resorts, preference.handicaps, preference.backup_examples
+    )
 
 
 def evaluation_context(project: Project, catalogue: Catalogue, rulebook: Rulebook, on: date) -> Context:

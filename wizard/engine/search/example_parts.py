@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence, Set
 from datetime import date
 from decimal import Decimal
 from fractions import Fraction
@@ -18,6 +18,7 @@ from wizard.model.values.rulebook import Rulebook
 
 _AVOIDABLE_LISTS: Final = TOPOLOGY_LISTS | WIRING_LISTS | {"controllers"}
 """The lists that a design from own parts can do without, by another topology or other drives."""
+_BACKUP_OPTION_LISTS: Final = ("cpus", "memory", "drives", "controllers")
 
 
 class PartPreference(NamedTuple):
@@ -27,6 +28,8 @@ class PartPreference(NamedTuple):
     """Used only if no complete design exists without them."""
     handicaps: Handicaps
     """The factor on the price at which an example competes with own parts, once it is not a last resort."""
+    backup_examples: frozenset[str] = frozenset()
+    """The last resorts that compete for the backup, because the vendor lists no backup server with hard disks."""
 
 
 def part_preference(project: Project, catalogue: Catalogue, rules: Rulebook, on: date) -> PartPreference:
@@ -56,11 +59,33 @@ def part_preference(project: Project, catalogue: Catalogue, rules: Rulebook, on:
             is_superseded = catalogue.is_listed_by_vendor(part)
             if is_superseded or _yields_to_own_server(part, own) or (own_come_first and name != "platforms"):
                 last_resorts.add(part.id)
-    if not project.preferences.only_own_parts:
-        accepted = set(project.offer.accepted_parts)
-        last_resorts -= accepted
-        handicaps = {(part_id, factor) for part_id, factor in handicaps if part_id not in accepted}
-    return PartPreference(frozenset(last_resorts), frozenset(handicaps))
+    if project.preferences.only_own_parts:
+        return PartPreference(frozenset(last_resorts), frozenset(handicaps))
+    accepted = set(project.offer.accepted_parts)
+    last_resorts -= accepted
+    handicaps = {(part_id, factor) for part_id, factor in handicaps if part_id not in accepted}
+    backup_examples = last_resorts & _backup_examples(catalogue, unpriced.ids)
+    return PartPreference(frozenset(last_resorts), frozenset(handicaps), frozenset(backup_examples))
+
+
+def _backup_examples(catalogue: Catalogue, unpriced: Set[str]) -> set[str]:
+    """Return the examples that fill a list's gap for backups. A node full of SSDs can cost three times as much.
+
+    The servers are generic, or of a manufacturer that the vendor sells.
+    """
+    own_servers = [server for server in catalogue.platforms if server.id not in unpriced]
+    servers = [server for server in own_servers if server.is_made_for_backups]
+    has_hard_disks = any(_is_hard_disk(drive) for drive in catalogue.drives if drive.id not in unpriced)
+    needs_hard_disks = any(server.takes_hard_disks for server in servers)
+    if servers and (has_hard_disks or not needs_hard_disks):
+        return set()
+    makers = {maker for server in own_servers for maker in server.makers}
+    parts: list[Part] = [
+        server for server in catalogue.platforms if not server.makers or any(map(server.is_made_by, makers))
+    ]
+    for name in _BACKUP_OPTION_LISTS:
+        parts += catalogue.groups[name]
+    return {part.id for part in parts if not catalogue.is_listed_by_vendor(part)}
 
 
 def _with_own_rival(lacking: Iterable[Part], own: Sequence[Part]) -> Iterator[Part]:
