@@ -350,12 +350,22 @@ def test_each_feature_has_a_consistent_case(feature):
     assert abs(offered_part(offer) - offer.once_net - 5 * offer.per_year_net) < Decimal("0.1")
 
 
-def test_a_renewal_for_more_cores_than_are_offered_says_so():
+@pytest.mark.parametrize(
+    ("licensed_share", "host_share", "costs", "reduced_years"),
+    [
+        (1, 1, {}, 0),
+        (2, 2, {"refresh_on": month_date(DAY, 24)}, 3),
+        (2, 2, {"refresh_on": month_date(DAY, 60)}, 0),
+        (2, 2, {"refresh_net": 0}, 0),
+        (2, 1, {"refresh_on": month_date(DAY, 24)}, 4),
+        (2, 1, {"refresh_net": 0}, 4),
+    ],
+)
+def test_cores_that_staying_would_not_need_are_no_saving(licensed_share, host_share, costs, reduced_years):
     (nodes,) = (nodes for nodes in offer_with().design.nodes if nodes.role == "compute")
-    offered = nodes.count * nodes.cores
-
-    def notes(licensed):
-        return " ".join(printed(offer_with(licensed_cores=licensed, renewal_net=9000)).replace("\\xa0", " ").split())
-
-    assert f"today’s {offered + 1} cores; with the {offered} of the new servers" in notes(offered + 1)
-    assert "of the new servers it may cost less" not in notes(offered)
+    needed = nodes.count * max(nodes.cores, 16 * nodes.sockets)
+    hosts = [HOSTS | {"count": host_share, "cores": needed, "sockets": 1, "cpu": None}]
+    offer = offer_with(hosts=hosts, licensed_cores=licensed_share * needed, renewal_net=9000, **costs)
+    assert lines(offer)[CONTRACT] == 4 * 9000 - reduced_years * 4500
+    notes = " ".join(str(note) for note in offer.costs.assumptions)
+    assert ("we assume that the renewal falls in proportion" in notes) == bool(reduced_years)

@@ -1,14 +1,16 @@
-"""The contract that moving avoids. It depends on today's estate and on what stays, and on nothing in the offer."""
+"""The contract that moving avoids. It depends on today's estate, on what stays and on the cores that are needed."""
 
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
 from decimal import Decimal
-from typing import Any, Final
+from typing import Any, Final, NamedTuple
 
 from wizard.model.labels.names import abbreviate_names
 from wizard.model.parts.servers import ASSUMED_SOCKETS, Server
 from wizard.model.results.current_clusters import CurrentCluster, plan_changes
+from wizard.model.results.design import Design
+from wizard.model.sales.running_costs import Payment
 from wizard.model.values.money import round_to_whole
 from wizard.model.values.text import Text
 from wizard.model.values.units import MONTHS_PER_YEAR, ceil_div
@@ -19,6 +21,17 @@ from wizard.offer.currency import in_offer_currency
 _AFTER_CONTRACT: Final = "contract_months + 1"
 _FORCED_MONTHS: Final = "12 * ceil(max(parallel_months - contract_months, 0) / 12)"
 """A migration that outlasts the contract pays whole years of its renewal."""
+_AFTER_REFRESH: Final = "max(contract_months, refresh_month) + 1"
+
+
+class _Surplus(NamedTuple):
+    """The cores of the compared clusters, if the renewal covers more of them than staying needs."""
+
+    licensed: int
+    needed: int
+    first_formula: str
+    first_month: int
+    """The month from which staying needs only the fewer cores."""
 
 
 def contract_lines(inputs: CaseInputs) -> Iterator[RowPlan]:
@@ -33,13 +46,16 @@ def contract_lines(inputs: CaseInputs) -> Iterator[RowPlan]:
     if inputs.platform == "vmware":
         title = Text("VMware renewal")
         _estimate_vmware_price(inputs)
-        _note_fewer_cores(inputs)
     if inputs.values["renewal"].basis != "missing":
         inputs.set("contract", costs.contract_net, inputs.value("renewal"))
     _note_contract_end(inputs)
     renewal = "renewal * (1 - old_share)"
     forced = yearly(renewal, _AFTER_CONTRACT, f"contract_months + {_FORCED_MONTHS}")
-    yield RowPlan("renewal", title, [yearly(renewal, _AFTER_CONTRACT)], [forced], _describe_renewal(inputs))
+    staying = [yearly(renewal, _AFTER_CONTRACT)]
+    surplus = _find_surplus(inputs)
+    if surplus is not None:
+        staying.append(_deduct_surplus(inputs, surplus))
+    yield RowPlan("renewal", title, staying, [forced], _describe_renewal(inputs, surplus))
     if share := inputs.value("dropped_share"):
         note = Text("{share:exact} % of the cores; staying could give these up too", share=100 * share)
         dropped = yearly("renewal * dropped_share", _AFTER_CONTRACT)
@@ -52,22 +68,38 @@ def is_renewal_guessed(inputs: CaseInputs) -> bool:
     return "renewal" in inputs.values and inputs.value("renewal") not in entered
 
 
-def _note_fewer_cores(inputs: CaseInputs) -> None:
-    """Say so if the renewal pays for more cores than the offered nodes have, since VMware is licensed per core."""
-    design = inputs.offer.design
-    moves_everything = not (inputs.value("old_share") or inputs.value("dropped_share"))
-    if "cores" not in inputs.values or not moves_everything or design.keeps_servers:
-        return
+def _find_surplus(inputs: CaseInputs) -> _Surplus | None:
+    """Return the licensed cores that the compared VMs would not need on VMware either, within the period."""
     licensed = inputs.whole("cores")
-    offered = sum(
-        cluster.count * nodes.count * nodes.cores
-        for cluster in design.clusters
-        for nodes in cluster.nodes
-        if nodes.role == "compute"
+    design = inputs.offer.design
+    if not (licensed and design.has_nodes):
+        return None
+    compared_share = 1 - inputs.value("old_share") - inputs.value("dropped_share")
+    compared = round_to_whole(Decimal(licensed * compared_share))
+    today = round_to_whole(Decimal(_billed_cores(inputs.hosts, inputs.defaults) * compared_share))
+    # With a price of 0, staying keeps today's hosts and so their cores.
+    keeps_hosts = inputs.costs.refresh_net == 0 and not inputs.purchases
+    needed = today if keeps_hosts else _offered_cores(design, inputs.defaults)
+    # Cores that today's hosts have can be given up only with these hosts.
+    waits_for_refresh = not design.keeps_servers and (not today or compared <= today)
+    wait_months = inputs.whole("contract_months")
+    if waits_for_refresh:
+        wait_months = max(wait_months, inputs.whole("refresh_month"))
+    if not 0 < needed < compared or wait_months >= inputs.whole("months"):
+        return None
+    first_formula = _AFTER_REFRESH if waits_for_refresh else _AFTER_CONTRACT
+    return _Surplus(compared, needed, first_formula, wait_months + 1)
+
+
+def _deduct_surplus(inputs: CaseInputs, surplus: _Surplus) -> Payment:
+    """Take the surplus off staying, since fewer cores are no merit of the platform. The notes state the assumption."""
+    inputs.set_share("surplus_share", surplus.licensed - surplus.needed, inputs.whole("cores"))
+    text = Text(
+        "On VMware too, {needed} of the {n:licensed core|licensed cores} would be sufficient, so we assume that the "
+        "renewal falls in proportion."
     )
-    if 0 < offered < licensed:
-        text = Text("The renewal is for today’s {n:core|cores}; with the {new} of the new servers it may cost less.")
-        inputs.notes.append(text.filled(n=licensed, new=offered))
+    inputs.notes.append(text.filled(n=surplus.licensed, needed=surplus.needed))
+    return yearly("-renewal * surplus_share", surplus.first_formula)
 
 
 def _note_contract_end(inputs: CaseInputs) -> None:
@@ -78,7 +110,7 @@ def _note_contract_end(inputs: CaseInputs) -> None:
         inputs.notes.append(text.filled(day=inputs.contract_end))
 
 
-def _describe_renewal(inputs: CaseInputs) -> Text:
+def _describe_renewal(inputs: CaseInputs, surplus: _Surplus | None) -> Text:
     """Return the calculation of the row, such as "4 years at 54,000, from November 2027"."""
     if inputs.values["renewal"].basis == "missing":
         return Text("The price is not known")
@@ -93,6 +125,12 @@ def _describe_renewal(inputs: CaseInputs) -> Text:
     text = Text("{rate}, from {day:month}", rate=rate, day=first_day)
     if share := inputs.value("old_share"):
         text = Text("{periods}, less {share:exact} % for what stays", periods=text, share=100 * share)
+    if surplus is not None:
+        reduced = Text("{periods}, less {share:exact} % for fewer cores")
+        if surplus.first_month > start + 1:
+            reduced = Text("{periods}, less {share:exact} % for fewer cores from {day:month}")
+        day = month_date(inputs.offer.date, surplus.first_month)
+        text = reduced.filled(periods=text, share=100 * inputs.value("surplus_share"), day=day)
     overrun = inputs.whole("parallel_months") - start
     if overrun > 0:
         forced = min(MONTHS_PER_YEAR * ceil_div(overrun, MONTHS_PER_YEAR), months)
@@ -147,6 +185,17 @@ def _estimate_vmware_price(inputs: CaseInputs) -> None:
 def _billed_cores(hosts: Iterable[Server], defaults: Mapping[str, Any]) -> int:
     least: int = defaults["min_cores_per_cpu"]
     return sum(host.count * max(host.cores, (host.sockets or ASSUMED_SOCKETS) * least) for host in hosts)
+
+
+def _offered_cores(design: Design, defaults: Mapping[str, Any]) -> int:
+    """Return the cores that VMware would bill for the design's nodes."""
+    least: int = defaults["min_cores_per_cpu"]
+    return sum(
+        cluster.count * nodes.count * max(nodes.cores, nodes.sockets * least)
+        for cluster in design.clusters
+        for nodes in cluster.nodes
+        if nodes.role == "compute"
+    )
 
 
 def _running_vcpus(cluster: CurrentCluster) -> int:
