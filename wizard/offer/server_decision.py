@@ -3,9 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import replace
 from datetime import date
 
 from wizard.engine.existing_servers.extension import describe_cluster_additions
+from wizard.engine.violations.capacity import describe_shortfall
 from wizard.model.inputs.project import Project
 from wizard.model.inputs.spare_server import spare_role
 from wizard.model.labels.names import abbreviate_names, join_texts, join_with_and
@@ -18,6 +20,7 @@ from wizard.model.results.estate import project_estate
 from wizard.model.results.existing import ExistingAssessment, has_ended
 from wizard.model.results.findings import ARRAY_EXPANSION_KEY, assumes_no_drives
 from wizard.model.results.runway import Resource, first_limit
+from wizard.model.results.unused_arrays import describe_unused_arrays
 from wizard.model.stored.sent_result import stored_offer
 from wizard.model.values.text import Text
 from wizard.offer.business_case.current_hosts import is_due_soon, months_until_due
@@ -53,17 +56,13 @@ def describe_offered_decision(
     project: Project, verdict: ExistingAssessment | None, design: Design, on: date
 ) -> Text | None:
     """Return the decision for the customer. That the servers could be reused instead argues against the offer."""
-    decision = describe_server_decision(project, verdict, design, on)
     is_replaced_by_choice = (
-        decision is not None
-        and not design.retained_nodes
-        and _describe_capacity(verdict) is not None
-        and not _has_age_as_reason(project, on)
+        not design.retained_nodes and _describe_capacity(verdict) is not None and not _has_age_as_reason(project, on)
     )
     # In a self-assessment, the reader is the one who chooses.
     if is_replaced_by_choice and not project.offer.self_assessment:
-        return _describe_replacing(project, None, on)
-    return decision
+        verdict = None
+    return describe_server_decision(project, verdict, design, on)
 
 
 def _has_age_as_reason(project: Project, on: date) -> bool:
@@ -75,24 +74,27 @@ def _has_age_as_reason(project: Project, on: date) -> bool:
 def describe_server_decision(
     project: Project, verdict: ExistingAssessment | None, design: Design, on: date
 ) -> Text | None:
-    """Return what a design does with today's servers and why, and when those that stay are due."""
+    """Return what a design does with today's servers and storage and why, and when the servers that stay are due."""
     if not design.has_nodes:
         return None
+    unused_arrays = describe_unused_arrays(project, design)
     if design.retained_nodes:
         sentences = (
             _describe_keeping(project, verdict, design, on),
             _UNKNOWN_DRIVES if assumes_no_drives(design.findings) else None,
             Text("Your storage system must grow.") if design.array_expansion_bytes else None,
             _describe_due_date(project, design, on),
+            unused_arrays,
         )
         return join_texts(filter(None, sentences), " ")
     if not project.existing.servers:
-        return None
+        return unused_arrays
     # The verdict is about one site. It does not say that the servers could equip several.
     is_one_site = not (design.is_fleet or design.failover_rooms or design.standby)
     if not is_one_site and _describe_capacity(verdict) is not None:
         verdict = None
-    return _describe_replacing(project, verdict, on)
+    replacing = _describe_replacing(project, verdict, on)
+    return join_texts(filter(None, (replacing, _describe_missing(project, verdict), unused_arrays)), " ")
 
 
 def describe_age(servers: Sequence[Server], project: Project, on: date) -> Text | None:
@@ -150,6 +152,20 @@ def _describe_replacing(project: Project, verdict: ExistingAssessment | None, on
         several = Text("This offer is for new servers; your {n:existing server|existing servers} are not part of it.")
     text = one if estate.hosts == 1 else several
     return text.filled(n=estate.hosts, capacity=capacity, why=join_with_and(reasons) if reasons else None)
+
+
+def _describe_missing(project: Project, verdict: ExistingAssessment | None) -> Text | None:
+    """Return the cores and memory by which the servers are too small."""
+    if verdict is None:
+        return None
+    # Missing storage may be that of an array, or of unknown drives.
+    amounts = [amount for _, amount in describe_shortfall(replace(verdict.missing, usable_bytes=0))]
+    if not amounts:
+        return None
+    text = Text("With the planned reserves, they are short of {what}.")
+    if project_estate(project).hosts == 1:
+        text = Text("With the planned reserves, it is short of {what}.")
+    return text.filled(what=join_with_and(amounts))
 
 
 def _describe_capacity(verdict: ExistingAssessment | None) -> Text | None:

@@ -66,7 +66,12 @@ def page_one(offer):
     ("server", "way", "sentence"),
     [
         ({"year": 2019}, "new", "Your 3 servers have enough capacity, but are 7 years old, so we replace them."),
-        ({"year": 2024, "cores": 2}, "new", "Your 3 servers are too small for the planned VMs, so we replace them."),
+        (
+            {"year": 2024, "cores": 2},
+            "new",
+            "Your 3 servers are too small for the planned VMs, so we replace them. With the planned reserves, they are "
+            "short of ",
+        ),
         (
             {"year": 2022, "memory": 96 * GIB},
             "keep",

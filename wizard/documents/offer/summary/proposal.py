@@ -20,6 +20,7 @@ from wizard.model.results.current_clusters import current_clusters, plan_changes
 from wizard.model.results.deal_facts import Service
 from wizard.model.results.estate import project_estate
 from wizard.model.results.spare_server import used_spare_role
+from wizard.model.results.unused_arrays import describe_unused_arrays
 from wizard.model.sales.offer import Offer
 from wizard.model.sales.offer_facts import offer_facts
 from wizard.model.values.text import Text
@@ -134,6 +135,8 @@ def describe_proposal(offer: Offer) -> Iterator[Text]:
         text = Text("{n:more server stands by|more servers stand by} at another site, so {total} can run VMs.")
         total = Text("{n:server|servers}", n=facts.standby_servers + facts.servers)
         yield text.filled(n=facts.standby_servers, total=total)
+    if not facts.reused_servers:  # Otherwise the key fact on the existing servers says so.
+        yield from filter(None, [describe_unused_arrays(offer.project, offer.design)])
 
 
 def _only_extends(offer: Offer) -> bool:
