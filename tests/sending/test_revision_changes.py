@@ -3,6 +3,7 @@
 import io
 import random
 import re
+from dataclasses import replace
 from decimal import Decimal
 
 import pytest
@@ -309,3 +310,23 @@ def test_the_details_name_the_rack_space_and_the_power_that_a_further_node_needs
     details = {label: (before, after) for label, before, after, _ in rows(changes_of(deal.plus("nodes_per_site")))}
     assert details["Space"] == (f"{units} rack units", f"{deal.design.power.rack_units} rack units")
     assert "Power and cooling" in details
+
+
+def test_a_further_tower_needs_more_space():
+    deal = deal_of(25, preferences__vendor="Dell", backup__wanted=False).send()
+    units = deal.design.power.rack_units
+    changes = changes_of(deal.answer({"backup.wanted": True}))
+    details = {label: (before, after) for label, before, after, _ in rows(changes)}
+    assert details["Space"] == (f"{units} rack units", f"{units} rack units, 1 tower server")
+
+
+def test_page_one_names_the_model_that_a_price_list_sold_for_a_class():
+    deal = deal_of(25)
+    chassis = deal.hardware.clusters[0].groups[0].chassis.part
+    sold = chassis.model_copy(update={"sold_as": "HPE ProLiant DL325 Gen11, 10x 2.5in"})
+    platforms = tuple(sold if part.id == chassis.id else part for part in deal.sizer.catalogue.platforms)
+    catalogue = deal.sizer.catalogue.model_copy(update={"platforms": platforms})
+    deal.use_prices(replace(deal.sizer, catalogue=catalogue)).send().answer({"preferences.vendor": "Dell"})
+    (nodes,) = (row for row in changes_of(deal).revision_changes.summary if str(row.label) == "Nodes")
+    assert "3 × HPE ProLiant DL325 Gen11" in str(nodes.before)
+    assert "Dell" in str(nodes.after)

@@ -47,6 +47,10 @@ def _model_cells(server: ServerType, parts: Sequence[Part | None]) -> Iterator[t
         yield "value", Cell(Text("{n:server|servers}", n=server.count))
     elif chassis is None or server.is_existing or (chassis.vendor in str(server.name) and not chassis.generic):
         yield "value", Cell(server.label)
+    elif chassis.generic and chassis.sold_as:
+        model = chassis.full_name.partition(", ")[0]  # What follows a comma describes the bays.
+        yield "value", Cell(Text("{n} × {part}", n=server.count, part=model))
+        yield "model", Cell(server.name, "detail", "value")
     elif chassis.generic:
         yield "value", Cell(Text("{n:server|servers}", n=server.count))
         yield "model", Cell(server.name, "detail")

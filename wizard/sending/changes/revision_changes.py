@@ -16,6 +16,7 @@ from wizard.flow.sizing import bundled_sizer
 from wizard.flow.spare_growth import with_spare_growth
 from wizard.model.inputs.project import Project, Revision
 from wizard.model.inputs.revisions import project_as_sent, without_revisions
+from wizard.model.labels.names import join_texts
 from wizard.model.results.backup import BackupDesign
 from wizard.model.results.design import Design
 from wizard.model.sales.conditions import SUBJECT_LABELS
@@ -198,14 +199,27 @@ def _slower_restore(old: BackupDesign | None, new: BackupDesign | None) -> Itera
 
 
 def _higher_site_needs(old: Design, new: Design) -> Iterator[ChangedRow]:
-    """Yield the rack space and the power, where the customer must provide more than the sent revision asked for."""
-    needs = (
-        (SPACE_TITLE, Text("{n:rack unit|rack units}"), old.power.rack_units, new.power.rack_units),
-        (POWER_TITLE, Text("Up to {n:number}\u00a0W"), old.power.maximum_watts, new.power.maximum_watts),
-    )
-    for label, text, before, after in needs:
-        if after > before:
-            yield ChangedRow("fact", label, text.filled(n=before), text.filled(n=after), (text.filled(n=after),))
+    """Yield the space and the power, where the customer must provide more than the sent revision asked for."""
+    if new.power.rack_units > old.power.rack_units or _count_towers(new) > _count_towers(old):
+        space = _describe_space(new)
+        yield ChangedRow("fact", SPACE_TITLE, _describe_space(old), space, (space,))
+    if new.power.maximum_watts > old.power.maximum_watts:
+        text = Text("Up to {n:number}\u00a0W")
+        watts = text.filled(n=new.power.maximum_watts)
+        yield ChangedRow("fact", POWER_TITLE, text.filled(n=old.power.maximum_watts), watts, (watts,))
+
+
+def _count_towers(design: Design) -> int:
+    return sum(location.count * location.towers for location in design.locations)
+
+
+def _describe_space(design: Design) -> Text:
+    units = Text("{n:rack unit|rack units}", n=design.power.rack_units)
+    count = _count_towers(design)
+    if not count:
+        return units
+    towers = Text("{n:tower server|tower servers}", n=count)
+    return join_texts((units, towers)) if design.power.rack_units else towers
 
 
 def _is_complete_in_brief(pair: RowPair) -> bool:
