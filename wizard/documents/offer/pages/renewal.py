@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Set
+from datetime import date
 
 from wizard.documents.blocks import Block, Heading, Paragraph
 from wizard.documents.offer.commercial.bill import items_table, options_section
@@ -42,13 +43,28 @@ def renewal_price_blocks(source: DocumentSource) -> Iterator[Block]:
 
 
 def describe_renewal(offer: Offer) -> Text | None:
-    """Return how many subscriptions an offer renews, and by when to order them."""
+    """Return how many subscriptions an offer renews, and when they are due."""
     renewed = [(line.renewal, line.quantity) for line in offer.lines if line.counted and line.renewal is not None]
     if not renewed:
         return None
     count = sum(quantity for _, quantity in renewed)
     text = Text("We propose to renew {n:subscription|subscriptions} for {years:year|years}.")
-    deadline = Text("Please order before {day}.", day=min(renewal.due for renewal, _ in renewed))
-    if any(renewal.due <= offer.date for renewal, _ in renewed):
-        deadline = Text("Please order as soon as possible.")
-    return join_texts((text.filled(n=int(count), years=offer.years), deadline), " ")
+    due_dates = {renewal.due for renewal, _ in renewed}
+    return join_texts((text.filled(n=int(count), years=offer.years), *_describe_due_date(offer, due_dates)), " ")
+
+
+def _describe_due_date(offer: Offer, due_dates: Set[date]) -> Iterator[Text]:
+    """Yield when the renewal is due. Only an offer that can be ordered until then asks for an order by that day."""
+    due = min(due_dates)
+    is_overdue = due <= offer.date
+    if len(due_dates) > 1:
+        text = Text("The first renewal is already due.") if is_overdue else Text("The first renewal is due on {day}.")
+    else:
+        text = Text("The renewal is already due.") if is_overdue else Text("The renewal is due on {day}.")
+    yield text.filled(day=due)
+    if offer.mode != "binding":
+        return
+    if is_overdue:
+        yield Text("Please order as soon as possible.")
+    elif due <= offer.valid_until:
+        yield Text("To avoid a gap, please order before that day.")
