@@ -6,6 +6,7 @@ import re
 from functools import lru_cache
 from typing import NamedTuple
 
+from wizard.model.values.text import Text
 from wizard.model.values.units import MONTHS_PER_YEAR
 
 _NUMBER_WORDS = {
@@ -30,6 +31,8 @@ _SERVICES = {
 _CARRY_IN = re.compile(r"(?:bring|carry|send)[- ]in|return|depot|parts only|pick[- ]?up")
 # Words and signs that do not change the service, as in "warranty with …".
 _NEUTRAL = re.compile(r"\b(?:warranty|garantie|gewährleistung|service|response|reaktion(?:szeit)?|am|mit|with)\b|[\W_]")
+# Neutral in a comparison, but a promise without them would be a wider one: a response is no repair.
+_QUALIFIER = re.compile(r"response|reaktion|gewährleistung", re.IGNORECASE)
 
 
 class Warranty(NamedTuple):
@@ -71,6 +74,32 @@ def parse_warranty(text: str) -> Warranty | None:
     services = frozenset(name for name, pattern in _SERVICES.items() if pattern.search(text))
     is_carry_in = "on site" not in services and bool(_CARRY_IN.search(text))
     return Warranty(max(periods), services, bool(rest.strip()), is_carry_in)
+
+
+def with_services(period: Text, services: frozenset[str]) -> Text:
+    """Return a warranty's period with the services that every language has words for."""
+    text = period
+    if "on site" in services:
+        text = Text("{warranty}, on site", warranty=text)
+    if "next day" in services:
+        text = Text("{warranty}, next business day", warranty=text)
+    return text
+
+
+def describe_warranty(words: str) -> Text:
+    """Return a supplier's warranty in the document's language. Words that say more than we can read stay as they are.
+
+    Examples
+    --------
+    >>> str(describe_warranty("3 Jahre Vor-Ort-Service NBD")).split()
+    ['3', 'years,', 'on', 'site,', 'next', 'business', 'day']
+    """
+    terms = parse_warranty(words)
+    if terms is None or terms.has_other_words or _QUALIFIER.search(words):
+        return Text("{text}", text=words)
+    years, rest = divmod(terms.months, MONTHS_PER_YEAR)
+    period = Text("{n:month|months}", n=terms.months) if rest else Text("{n:year|years}", n=years)
+    return with_services(period, terms.services)
 
 
 def promises_more(promised: str, confirmed: str) -> bool:
