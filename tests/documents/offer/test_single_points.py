@@ -5,8 +5,11 @@ from pathlib import Path
 import pytest
 
 from tests.support.deals import Deal, deal_of, sizer_without_onboard_ports
+from tests.support.documents.reading import pdf_text
 from wizard.documents.offer.technical.failure_table import failure_scenarios
 from wizard.flow.drill import offer_with_drill_results
+from wizard.flow.quoting import Paper, file_content
+from wizard.model.values.text import ENGLISH
 from wizard.persistence.projects import read_project
 
 
@@ -18,6 +21,12 @@ def test_a_lone_card_is_listed_and_two_cards_are_not():
     small = rows(offer_with_drill_results(deal_of(12).offer))
     assert small["One network card fails"].startswith("4 VMs are down until an administrator steps in")
     assert not any("card" in event for event in rows(offer_with_drill_results(deal_of(35).offer)))
+
+
+@pytest.mark.slow
+def test_the_bill_has_the_failures_of_the_offer():
+    content = file_content(deal_of(12).offer, "pdf", ENGLISH, paper=Paper("bill"))
+    assert "One network card fails" in " ".join(pdf_text(content).split())
 
 
 @pytest.mark.slow

@@ -19,7 +19,7 @@ def picture_blocks(source: DocumentSource, detail: Detail | None = None) -> Iter
     if detail is None:
         detail = "page" if source.is_brief and not source.is_annex else "overview"
     # Each result of the drill says where the VMs run.
-    state = next(iter(source.offer.sized.failures), source.offer.placement)
+    state = next(iter(source.offer.sized.failures), None)
     has_captions = not (source.is_bill or source.is_report)
     view = View(
         detail,
