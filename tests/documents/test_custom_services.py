@@ -37,7 +37,7 @@ NAMES = (
 )
 PLAIN_NAME = "Xyzzy"
 WORK = "Installation, and the migration of your VMs"
-EXCEPT = ", except for the items listed"
+EXCEPT = ", unless listed as an item"
 
 
 def with_item(name, project=None, **fields):
@@ -61,7 +61,7 @@ def test_an_unmarked_item_promises_only_its_own_text(name):
     offer = offer_of(with_item(name))
     assert promises(offer) == []
     assert {WORK + EXCEPT, "Training" + EXCEPT, "Changes to your network" + EXCEPT} <= set(exclusions(offer))
-    assert str(offer.work_scope.vm_summary).endswith(f"Migration is not included{EXCEPT}.")
+    assert str(offer.work_scope.vm_summary).endswith("Migration is not included, except for the items listed.")
     assert offer.work_scope.count_vms("migrated") == 0
     assert offer.work_scope.services[0].we_do.standard is None
     assert (questions(offer), offer.sendable) == (["own-1"], True)

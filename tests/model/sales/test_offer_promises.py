@@ -130,7 +130,7 @@ def test_an_unmarked_service_qualifies_only_the_exclusions_of_work():
     findings = (replace(CONVERSION, exclusion=name_of("Conversion")), replace(RISK, exclusion=name_of("Storage")))
     offer = offer_with(service("Travel expenses"))
     offer = replace(offer, sized=replace(offer.sized, findings=findings))
-    assert list(map(str, offer.exclusions)) == ["Conversion, except for the items listed", "Storage"]
+    assert list(map(str, offer.exclusions)) == ["Conversion, unless listed as an item", "Storage"]
 
 
 @pytest.fixture(scope="module")

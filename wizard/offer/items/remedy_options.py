@@ -217,26 +217,18 @@ def _digest(offer: Offer, *values: object) -> str:
 
 def check_remedy_options(offer: Offer) -> Iterator[Remark]:
     """Yield a blocker for each remedy option whose price is outdated or not firm."""
-    bases = {
-        position.id: position.priced_for
-        for position in offer.project.offer.positions
-        if position.priced_for is not None
-    }
-    if not bases:
-        return
     for line in offer.lines:
-        if line.key not in bases or not line.priced:
+        basis = offer.price_basis(line)
+        if basis is None or not line.priced:
             continue
-        basis = bases[line.key]
-        is_typed = line.price_date is not None
-        if is_typed and basis.parts == _parts_digest(offer):
+        if line.has_typed_price and basis.parts == _parts_digest(offer):
             continue
         if basis.bill != _bill_digest(offer):
             text = Text(
                 "{item}: the design or prices have changed since this option was priced. Reprice it under "
                 "“Warnings”, or remove it from the bill of materials."
             )
-        elif offer.mode != "indication" and not (basis.firm or is_typed):
+        elif offer.mode != "indication" and offer.is_indicative_option(line):
             text = Text(
                 "{item}: a part in this option has no firm price or no part number. Enter the option’s price in "
                 "the bill of materials, or remove it there."

@@ -305,17 +305,9 @@ def example_mark(source: DocumentSource, lines: Iterable[OfferLine]) -> str:
         return ""
     for line in lines:
         is_example_hardware = is_catalogue_hardware(line) and source.offer.has_example_price(line)
-        if is_example_hardware or line.has_example_rate or _is_indicative_option(source, line):
+        if is_example_hardware or line.has_example_rate or source.offer.is_indicative_option(line):
             return f"{NBSP}{EXAMPLE_MARK}"
     return ""
-
-
-def _is_indicative_option(source: DocumentSource, line: OfferLine) -> bool:
-    """Return whether a line is an upgrade whose price comes from parts without a firm one, and was not typed."""
-    if not line.own or line.price_date is not None:
-        return False
-    bases = (position.priced_for for position in source.offer.project.offer.positions if position.id == line.key)
-    return any(basis is not None and not basis.firm for basis in bases)
 
 
 def _quantity_cell(source: DocumentSource, line: OfferLine) -> str:
