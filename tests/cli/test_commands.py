@@ -323,7 +323,7 @@ def test_price_list_becomes_a_catalogue_usable_for_sizing(tmp_path):
     catalogue_path = tmp_path / "own.json"
     result = run_command("prices", list_path, "--out", catalogue_path, "--on", "2026-11-22")
     assert result.returncode == 0, result.stderr
-    assert "row 3, no-such-part: the catalogue has no part “no-such-part” (not imported)" in result.stdout
+    assert "row 3, no-such-part: the catalogue has no part “no-such-part” (kept for the search)" in result.stdout
     assert size_as_json(PROJECT, "--catalogue", catalogue_path)["catalogue_label"].startswith("list.csv")
     refused = run_command("prices", list_path, "--out", catalogue_path, "--currency", "euro")
     assert (refused.returncode, "currency" in refused.stderr) == (2, True)

@@ -82,7 +82,7 @@ def test_every_row_is_imported_or_reported(german):
     assert mapping.columns["list"] == "Listenpreis"
     lines = list(price_report_lines(report, ENGLISH))
     assert lines[0].startswith("liste.csv: 9 rows, prices of 4 parts taken")
-    assert any("row 7, nix-da: the catalogue has no part “nix-da” (Unbekannt) (not imported)" in line for line in lines)
+    assert "row 7, nix-da: the catalogue has no part “nix-da” (Unbekannt) (kept for the search)" in lines
 
 
 def test_a_workbook_with_typed_cells_and_a_markup(tmp_path):

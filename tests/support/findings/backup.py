@@ -138,8 +138,8 @@ BACKUP_PAIRS = [
     *(
         (
             ADVICE,
-            "The data exists in 2 copies; common practice is 3. A second server off site, tape or removable disks"
-            " would add one.",
+            "Not counting replicas, the data exists in 2 copies; common practice is 3. A second backup server off"
+            " site, tape or removable disks would add one.",
             trigger,
             TAPE,
             REMOVABLE,

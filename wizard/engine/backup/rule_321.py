@@ -148,8 +148,8 @@ def _copy_rule_gaps(rule: CopyRule, context: Context) -> Iterator[Finding]:
     """Yield a finding for each unmet part of the copy rule."""
     if rule.copies < rule.copies_wanted:
         text = Text(
-            "The data exists in {n:copy|copies}; common practice is {wanted}. A second server off site, tape or "
-            "removable disks would add one.",
+            "Not counting replicas, the data exists in {n:copy|copies}; common practice is {wanted}. A second backup "
+            "server off site, tape or removable disks would add one.",
             n=rule.copies,
             wanted=rule.copies_wanted,
         )

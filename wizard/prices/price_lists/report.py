@@ -109,6 +109,8 @@ def _problem_line(problem: RowProblem, report: PriceReport) -> Text:
         return message
     if not problem.taken and problem.row in report.taken_for:
         message = _with_taken_for(message, report.taken_for[problem.row])
+    if problem.kind == "unknown-part" and report.has_articles:
+        return Text("{words} (kept for the search)", words=message)
     return (Text("{words} (imported)") if problem.taken else Text("{words} (not imported)")).filled(words=message)
 
 

@@ -159,8 +159,9 @@ def copy_rule_rows(rule: CopyRule, source: DocumentSource) -> Iterable[tuple[Cel
     formatter = source.formatter
     render = source.formatter.render
     kinds = ", ".join(formatter.label_for(BACKUP_MEDIA_LABELS, kind) for kind in rule.media)
+    replicas = render(Text("Replicas do not count"))
     for name, required, actual, note in (
-        (Text("Copies of the data, including the original"), rule.copies_wanted, rule.copies, ""),
+        (Text("Copies of the data, including the original"), rule.copies_wanted, rule.copies, replicas),
         (Text("Media types"), rule.media_wanted, len(rule.media), kinds),
         (Text("Off-site copies"), rule.offsite_wanted, rule.offsite, ""),
         (Text("Copies an attacker cannot delete"), rule.offline_wanted, rule.offline, ""),
