@@ -195,6 +195,10 @@ def test_clusters_can_go_different_ways():
     assert [one.key for one in design.clusters if one.design.keeps_servers] == ["HQ / DMZ"]
 
 
+def renewal_row(costs):
+    return next(row for row in costs.today if row.key == "renewal")
+
+
 OFFER_CHANGES = [
     lambda deal: deal.answer({"preferences.standard": "economy"}),
     lambda deal: deal.answer({"preferences.standard": "performance"}),
@@ -213,16 +217,22 @@ OFFER_CHANGES = [
 @pytest.mark.slow
 @pytest.mark.thinned(first=1)
 @pytest.mark.parametrize("seed", range(example_count(3)))
-def test_the_contract_avoided_is_the_same_for_every_offer(seed):
+def test_the_contract_avoided_differs_between_offers_only_by_their_cores(seed):
     dice = random.Random(seed)
     deal = Deal(with_answers(planned(dice.choice([None, 2022, 2025])), CONFIRMED))
 
-    def renewal(deal):
-        return next(row.amounts for row in deal.offer.costs.today if row.key == "renewal")
+    def cores(deal):
+        return [(nodes.count, nodes.sockets, nodes.cores) for site in deal.design.clusters for nodes in site.nodes]
 
-    avoided = renewal(deal)
+    avoided = renewal_row(deal.offer.costs)
+    first_cores = cores(deal)
     for change in dice.sample(OFFER_CHANGES, 3):
-        assert renewal(change(deal)) == avoided
+        row = renewal_row(change(deal).offer.costs)
+        whole, *deductions = row.payments
+        assert whole == avoided.payments[0]
+        assert all(deduction.values[0] < 0 for deduction in deductions)
+        if cores(deal) == first_cores:
+            assert row.amounts == avoided.amounts
 
 
 @pytest.mark.slow
@@ -256,7 +266,8 @@ def test_what_stays_or_is_given_up_saves_nothing():
         return Deal(with_answers(with_targets(planned(), changed, ENGLISH), CONFIRMED)).offer.costs
 
     whole, left, given_up = costs({}), costs({DMZ: "exclude"}), costs({RECOVERY: "main"})
-    assert left.today[-1].total < whole.today[-1].total == given_up.today[-2].total
+    assert renewal_row(left).total < renewal_row(whole).total
+    assert renewal_row(whole).payments[0] == renewal_row(given_up).payments[0]
     assert "DMZ" in str(left.case.exclusions[0])
     assert next(row.total for row in given_up.rows if row.key == "unreplaced") > 0
 

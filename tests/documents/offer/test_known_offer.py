@@ -105,7 +105,7 @@ FACTS = {
         Local object store cache: 2 TiB""",
 }
 COPIES = [
-    ("Copies of the data, including the original", 3, 4, "yes", "–"),
+    ("Copies of the data, including the original", 3, 4, "yes", "Replicas do not count"),
     ("Media types", 3, 2, "no", "disk, tape"),
     ("Off-site copies", 2, 2, "yes", "–"),
     ("Copies an attacker cannot delete", 1, 0, "no", "–"),
