@@ -45,6 +45,7 @@ VERSIONS = {
     "f94c7046": "0.10.0",
     "d8acc59a": "0.11.0",
     "ca9aae99": "0.12.0",
+    "68f558a1": "0.13.0",
 }
 WITH_RESULTS = [path for release in VERSIONS for path in sorted(RELEASES.glob(f"{release}/sent*.rackwright"))]
 
@@ -307,7 +308,7 @@ def test_saved_tender_answers_open(monkeypatch):
 def test_sent_files_are_restored(release, tmp_path):
     path = RELEASES / release / "sent.rackwright"
     (written,) = restore_sent_files(path, read_project(path).revisions[0], tmp_path)
-    assert written.read_bytes() == next(path.parent.glob("sent-offers/*/*.csv")).read_bytes()
+    assert written.read_bytes() == next(path.parent.glob(f"sent-offers/*/{written.name}")).read_bytes()
 
 
 @pytest.mark.slow
