@@ -9,7 +9,7 @@ import pytest
 from openpyxl import Workbook
 from PySide6.QtCore import QMimeData, Qt, QUrl
 from PySide6.QtGui import QDragEnterEvent, QDragLeaveEvent
-from PySide6.QtWidgets import QApplication, QPushButton
+from PySide6.QtWidgets import QApplication, QLabel, QPushButton
 
 from tests.support.documents import sample
 from tests.support.ui import fakes
@@ -247,3 +247,20 @@ def test_the_import_starts_at_the_samples_only_for_the_tutorial(open_window, tmp
     files.import_inventory()
     files.import_inventory()
     assert folders == ["", str(tmp_path), str(own)]
+
+
+@pytest.mark.parametrize("code", ["en", "de"])
+def test_no_word_of_an_entry_is_cut_off_in_the_narrowest_window(open_window: OpenWindow, code: str) -> None:
+    person = open_window()
+    person.session.set_language(code)
+    person.rest()
+    person.window.show_start()
+    person.window.resize(person.window.minimumSize())
+    person.rest()
+    names = ("template-empty", "start-import", "start-hardware", "start-tender", "start-renewal", "self-assessment")
+    for name in names:
+        tile = person.found(QPushButton, name)
+        assert tile.visibleRegion().boundingRect().width() == tile.width(), name
+        for label in tile.findChildren(QLabel):
+            words = label.text().replace("-", "- ").split()
+            assert max(map(label.fontMetrics().horizontalAdvance, words)) <= label.width(), label.text()

@@ -94,7 +94,10 @@ class TileButton(QPushButton):
 
     def minimumSizeHint(self) -> QSize:
         """Return the minimum size at which all text is readable."""
-        return QSize(110, self._layout_height(max(self.width(), 110)))
+        width = 110
+        if self._picture is None:
+            width = max(width, self._column.minimumSize().width())  # A long word cannot wrap.
+        return QSize(width, self._layout_height(max(self.width(), width)))
 
     @guard_exceptions
     def resizeEvent(self, event: QResizeEvent) -> None:
