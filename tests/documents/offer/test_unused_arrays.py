@@ -5,7 +5,7 @@ import pytest
 from tests.support.deals import deal_of
 from tests.support.documents.ordinary_deals import customer_offer
 from wizard.documents.offer.summary.key_facts import key_facts
-from wizard.documents.offer.summary.proposal import describe_proposal, describe_replacement
+from wizard.documents.offer.summary.proposal import describe_replacement, standard_introduction
 from wizard.model.results.unused_arrays import describe_unused_arrays
 
 SERVERS = [{"count": 3, "cores": 32, "memory": "384 GiB", "free_bays": 8}]
@@ -31,7 +31,7 @@ SENTENCE = "The VMs will no longer be stored on your existing storage system."
 def test_page_one_and_the_sizing_say_what_becomes_of_the_array(existing, is_said):
     answers = {f"existing__{name}": value for name, value in existing.items()}
     offer = customer_offer(deal_of(12, existing__hypervisor="vmware", **answers))
-    page_one = " ".join(map(str, (*describe_proposal(offer), *(fact.note for fact in key_facts(offer)))))
+    page_one = " ".join(map(str, (standard_introduction(offer), *(fact.note for fact in key_facts(offer)))))
     assert page_one.count(SENTENCE) == is_said
     sizing = " ".join(map(str, describe_replacement(offer)))
     assert (SENTENCE in sizing) == (is_said and not existing.get("keep_nodes"))

@@ -56,7 +56,8 @@ def introduction_blocks(source: DocumentSource, crowding: Crowding = Crowding.NO
     yield from blocker_notes(source)
     yield from missed_requirement_notes(source)
     proposes_nothing = source.offer.check_only and source.facts.has_nodes
-    if not proposes_nothing and (text := " ".join(map(source.formatter.render, describe_proposal(source.offer)))):
+    sentences = (*describe_proposal(source.offer), *_describe_storage_change(source.offer))
+    if not proposes_nothing and (text := " ".join(map(source.formatter.render, sentences))):
         yield _lead(source, text)
     yield from _facts_and_picture(source, crowding)
 
@@ -101,7 +102,8 @@ def standard_introduction(offer: Offer, *, has_scope: bool = True) -> Text:
     ``has_scope`` says whether the document describes the services under “Scope of work”.
     """
     services = _describe_services(offer, has_scope=has_scope)
-    return join_texts((*describe_proposal(offer), *services, *describe_contract_end(offer)), " ")
+    sentences = (*describe_proposal(offer), *services, *_describe_storage_change(offer), *describe_contract_end(offer))
+    return join_texts(sentences, " ")
 
 
 def describe_proposal(offer: Offer) -> Iterator[Text]:
@@ -135,8 +137,13 @@ def describe_proposal(offer: Offer) -> Iterator[Text]:
         text = Text("{n:more server stands by|more servers stand by} at another site, so {total} can run VMs.")
         total = Text("{n:server|servers}", n=facts.standby_servers + facts.servers)
         yield text.filled(n=facts.standby_servers, total=total)
-    if not facts.reused_servers:  # Otherwise the key fact on the existing servers says so.
-        yield from filter(None, [describe_unused_arrays(offer.project, offer.design)])
+
+
+def _describe_storage_change(offer: Offer) -> Iterator[Text]:
+    """Yield that the VMs leave a storage system, unless the key fact on the reused servers says so."""
+    text = describe_unused_arrays(offer.project, offer.design)
+    if text is not None and not offer_facts(offer).reused_servers:
+        yield text
 
 
 def _only_extends(offer: Offer) -> bool:
