@@ -202,3 +202,10 @@ def test_a_fleet_can_have_own_packs_per_host_beside_estimated_ones_per_vm():
     offer = offer_of(catalogue, with_answers(project, {"workload.groups": groups, "licences.windows": "cheapest"}))
     parts = [part for part, _, _ in licence_lines(offer)]
     assert parts == ["windows-standard-16-st-16", "windows-standard", "windows-standard-assurance"]
+
+
+def test_picking_a_withdrawn_ups_puts_only_that_one_on_sale_again():
+    catalogue, project = picked(project_of(), UPS)
+    withdrawn = catalogue.replaced({"ups": tuple(ups.model_copy(update={"available": False}) for ups in catalogue.ups)})
+    again, _ = picked(project, UPS, catalogue=withdrawn)
+    assert [ups.number for ups in again.ups if ups.available] == ["SRT5K"]

@@ -40,6 +40,7 @@ def write_list(folder: Path, text: str, encoding: str = "utf-8") -> Path:
         ("Server;CPUs;RAM (MB);Platte C (GB);Platte D (GB)\nfile;2;8192;60;940\napp;4;16384;100;\n", 2, 6, 24, 1100),
         ("Server;Kerne;RAM (GB);Laufwerke\na;2;8;C: 60 GB, D: 500 GB\nb;4;16;C: 100 GB\n", 2, 6, 24, 660),
         ("VM;Sockets;Cores per Socket;Memory (MB);Provisioned (MB)\na;2;4;8192;102400\n", 1, 8, 8, 100),
+        ("VM;CPUs;Cores per CPU;Total cores;RAM GB;Disk GB\na;2;4;8;8;100\nb;1;2;2;4;40\n", 2, 10, 12, 140),
         ("name,cpus,memory_bytes,disk_bytes\na,2,8589934592,107374182400\n", 1, 2, 8, 100),
         # Department subtotals, and a Markdown table in an e-mail.
         ("Server;CPU;RAM GB;Disk GB\na;2;8;100\nb;2;8;900\nSumme IT;4;16;1000\nSumme;4;16;1000\n", 2, 4, 16, 1000),
