@@ -19,9 +19,7 @@ D = Decimal
 
 
 def project_with_offer(**offer):
-    """Return a project without example parts, since those have no purchase price to mark up."""
-    workload = {"groups": [group(count=40)], "years": 3}
-    return make_project(workload=workload, backup={"wanted": True}, offer=offer, preferences={"only_own_parts": True})
+    return make_project(workload={"groups": [group(count=40)], "years": 3}, backup={"wanted": True}, offer=offer)
 
 
 def ranks_and_prices(assessment):

@@ -6,6 +6,7 @@ C. Economy costs no more than Standard, and Standard no more than Performance, u
    within the margin.
 D. No working server or module is given up if a cheaper design keeps it.
 E. If nodes are bought and none is the seller's server, the assessment says why.
+F. A proposed design is billed and checked as if its hardware had been kept, so no example price passes as an own one.
 """
 
 from decimal import Decimal
@@ -27,6 +28,7 @@ from tests.support.prices.own_lists import (
     whole_range,
 )
 from tests.support.property_runs import example_count
+from wizard.choices.configurator.keeping import keeping_design
 from wizard.model.inputs.answers import with_answer
 
 pytestmark = [pytest.mark.slow, pytest.mark.thinned]
@@ -104,3 +106,15 @@ def test_an_unused_server_of_the_seller_has_a_reason(listed, kind, seed):
     groups = [group for cluster in assessment.chosen.configuration.clusters for group in cluster.groups]
     bought = {group.chassis.part.id for group in groups if not group.owned}
     assert (assessment.unused_server is not None) == (bool(bought) and bought.isdisjoint(own))
+
+
+@pytest.mark.parametrize("seed", SEEDS)
+@pytest.mark.parametrize("kind", ["new", "two-sites"])
+@pytest.mark.parametrize("listed", ["servers", "range"])
+def test_a_proposed_design_has_the_prices_and_checks_of_its_kept_hardware(listed, kind, seed):
+    sizer = sizer_listing(LISTS[listed](seed), currency=currency_of(seed))
+    project = some_project(kind, seed)
+    proposed = sized(project, sizer)
+    kept = sized(keeping_design(project, proposed), sizer)
+    assert proposed.chosen.bill == kept.chosen.bill
+    assert set(kept.chosen.findings) <= set(proposed.chosen.findings)

@@ -183,6 +183,23 @@ def test_a_list_without_a_backup_server_gets_an_example_with_hard_disks_and_keep
     assert (only_own_nodes, server.id, drive_kind) == (nodes, "as-1115cs", "nvme")
 
 
+def test_the_example_parts_of_such_a_backup_server_are_marked_and_block_a_binding_offer():
+    offer = Deal(THIRTY_VMS, sizer_listing(FLASH_RANGE)).terms(mode="binding").offer
+    lines = [line for line in offer.lines if line.part in ("backup-2u-8lff", "epyc-4245p") or "hdd" in line.part]
+    assert [offer.has_example_price(line) for line in lines] == [True] * 3
+    assert not offer.sendable
+
+
+@pytest.mark.slow
+def test_the_estimated_data_of_such_a_backup_server_is_named():
+    project = with_answers(project_with(vm_groups((30, 4, 16, 4000))), {"preferences.vendor": "Supermicro"})
+    sizer = sizer_listing(FLASH_RANGE)
+    proposed = sized(project, sizer)
+    kept = sized(keeping_design(project, proposed), sizer)
+    assert proposed.chosen.configuration.backup.servers.chassis.part.id == "asg-2015s"
+    assert set(kept.chosen.findings) <= set(proposed.chosen.findings)
+
+
 def test_an_own_backup_server_without_own_hard_disks_gets_example_ones():
     _, server, drive_kind = nodes_and_backup((*FLASH_RANGE, "sr655-v3-12lff"))
     assert (server.id, drive_kind) == ("sr655-v3-12lff", "hdd")
