@@ -71,7 +71,7 @@ def test_every_line_of_a_binding_offer_can_be_ordered_by_its_number(name, tmp_pa
     if any(line.article.machine for line in build_offer_for(binding_example(name)).lines):
         assert main(quote_args) == 2
         assert "the warranty and its response time are missing" in capsys.readouterr().err
-    machine_settings = ("includes=all", "warranty=5y-NBD")
+    machine_settings = ("includes=all", "warranty=ProSupport-5y-NBD")
     assert (
         main(
             [
