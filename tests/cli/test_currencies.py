@@ -12,6 +12,7 @@ from tests.support.features import project_with
 from tests.support.prices.makers import mixed_rows, write_list
 from wizard import cli
 from wizard.flow.sizing import bundled_sizer
+from wizard.model.inputs.answers import with_answer
 from wizard.model.values.exchange import MissingRateFault
 from wizard.offer.items.position_edits import add_position, change_terms
 from wizard.persistence.catalogues import read_catalogue
@@ -32,7 +33,8 @@ def test_a_sent_offer_states_its_rate_and_keeps_it(run, capsys):
     project = add_position(
         change_terms(project_with(), mode="binding", warranty="3 years, next day"), "Delivery", unit_net=100
     )
-    write_project(project, Path("p.json"))
+    # The list has no hard disks, so the backup server would be an example.
+    write_project(with_answer(project, "preferences.only_own_parts", True), Path("p.json"))
     assert run("prices list.csv --out own.json --use --markup 25 --accept --confirm-subscriptions") == 0
     assert run("quote p.json --out offer --send") == 2
     assert "rackwright prices --rate EUR=RATE" in capsys.readouterr().err
