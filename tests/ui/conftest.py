@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import gc
 import os
 
 os.environ.setdefault("QT_QPA_PLATFORM", "offscreen")
@@ -42,18 +41,6 @@ def _window_settings(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterato
     set_amount_currency(DEFAULTS_CURRENCY)
     # The shared worker process keeps the settings folder of the test that started it.
     (tmp_path / "settings" / "settings.json").unlink(missing_ok=True)
-
-
-@pytest.fixture(autouse=True)
-def _no_collection_on_worker_threads(_quick_collector: None) -> Iterator[None]:
-    """Collect garbage only between tests. Freeing an earlier test's Qt objects on a worker thread can crash Python.
-
-    The application has the same guard in ``prioritise_gui``.
-    """
-    thresholds = gc.get_threshold()
-    gc.set_threshold(0)
-    yield
-    gc.set_threshold(*thresholds)
 
 
 @pytest.fixture(autouse=True)
