@@ -416,7 +416,6 @@ def check_commands(*, slow: bool = False) -> dict[str, list[str]]:
         # Tests that mostly wait for other programs get a process of their own, so that no core is idle.
         return {
             "tests with other programs": [*pytest[:3], "-p", "no:cacheprovider", *WAITING_TESTS, "-m", "slow"],
-            "benchmarks": [*pytest[:3], "-p", "no:cacheprovider", "tests/benchmarks", "--tiny", "--benchmark-disable"],
             "slow tests": [*pytest, *(f"--ignore={path}" for path in WAITING_TESTS), "-m", "slow"],
         }
     return {

@@ -22,6 +22,7 @@ jobs:
           fetch-depth: 0 # the benchmarks check out the last release
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - run: .ci/run
+      - run: .venv/bin/python -m pytest tests/benchmarks --tiny --benchmark-disable
       - run: .venv/bin/python -m pytest --numprocesses=logical -o faulthandler_timeout=3600 tests/test_price_laws.py
         env:
           RACKWRIGHT_FULL_WALK: "1"

@@ -1,4 +1,4 @@
-"""The size of the benchmarks' inputs. CI runs each once with ``--tiny``, only to show that it still works."""
+"""The size of the benchmarks' inputs. ``--tiny`` runs each once, only to show that it still works."""
 
 import sys
 

@@ -390,7 +390,7 @@ def test_checks_run_offscreen_and_skip_nothing_in_ci(
 
 def test_benchmarks_are_excluded_from_the_checks(boot: ModuleType) -> None:
     """Timings depend on the machine, so benchmarks are a separate command and not part of the checks."""
-    steps = boot.check_commands()
+    steps = boot.check_commands() | boot.check_commands(slow=True)
     assert not any("tests/benchmarks" in command for command in steps.values())
     assert "tests/benchmarks" in boot.benchmark_command()
 
@@ -437,7 +437,7 @@ def test_ci_runs_the_quick_and_the_slow_tests(tmp_path, failing, status, runs):
 
 def test_the_quick_and_the_slow_run_together_cover_every_test(boot):
     quick = boot.check_commands()["tests"]
-    (waiting, _, slow) = boot.check_commands(slow=True).values()
+    (waiting, slow) = boot.check_commands(slow=True).values()
     for path in boot.WAITING_TESTS:
         slow.remove(f"--ignore={path}")
         assert path in waiting
