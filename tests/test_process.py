@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import gc
 import os
 import signal
 import time
@@ -114,6 +115,12 @@ def test_cancelled_work_stops_and_cleans_up(other: WorkerProcess, tmp_path: Path
         other.run(partial(run_until_cancelled, marker))
     assert not marker.exists()
     assert other.run(os.getpid) == worker_pid
+
+
+def test_later_collections_skip_the_preloaded_modules(other: WorkerProcess) -> None:
+    frozen_before = other.run(gc.get_freeze_count)
+    other.warm_up("csv")
+    assert other.run(gc.get_freeze_count) > frozen_before
 
 
 def test_killed_worker_is_restarted(other: WorkerProcess) -> None:

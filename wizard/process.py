@@ -160,6 +160,9 @@ def _rebuild_exception(error_type: type[Exception], args: tuple[Any, ...], state
 
 def _preload_module(module: str) -> None:
     import_module(module)
+    # Modules live as long as the process, and would take most of the time of the collection after each task.
+    gc.collect()
+    gc.freeze()
 
 
 def _serve_requests(connection: PipeEnd) -> None:
