@@ -21,6 +21,7 @@ from tests.support.ui.fakes import Answers, services
 from tests.support.ui.person import Person
 from wizard import app, process
 from wizard.flow.steps import StepId
+from wizard.model.inputs.project import Project
 from wizard.model.values.exchange import DEFAULTS_CURRENCY
 from wizard.model.values.text import ENGLISH
 from wizard.offer.items.position_edits import change_terms
@@ -77,9 +78,14 @@ def open_window(qtbot: QtBot, theme: Theme) -> Iterator[Callable[..., Person]]:
     """Return a function that opens a window and returns a simulated user for it."""
     windows: list[MainWindow] = []
 
-    def create_window(behind: Services | None = None, answers: Answers | None = None) -> Person:
+    def create_window(
+        behind: Services | None = None, answers: Answers | None = None, *, at_offer: Project | None = None
+    ) -> Person:
         window = MainWindow(behind or services(), theme, answers or Answers())
         windows.append(window)
+        if at_offer is not None:  # This spares building the first page.
+            window.session.open(at_offer, None)
+            window.show_project(StepId.OFFER)
         window.show()
         window.activateWindow()
         qtbot.waitUntil(window.isActiveWindow)
@@ -104,9 +110,8 @@ def open_window(qtbot: QtBot, theme: Theme) -> Iterator[Callable[..., Person]]:
 def person(open_window: Callable[..., Person], tmp_path: Path) -> Iterator[Person]:
     """Return a simulated user on the offer page of the branch shop example, backed by the real services."""
     answers = Answers(directory=tmp_path / "out", saving=tmp_path / "project.rackwright.json")
-    user = open_window(replace(app.build_services(), today=lambda: DAY), answers)
-    user.session.open(change_terms(read_project(EXAMPLE), vendor="Systemhaus Beispiel GmbH"), None)
-    user.go(StepId.OFFER)
+    project = change_terms(read_project(EXAMPLE), vendor="Systemhaus Beispiel GmbH")
+    user = open_window(replace(app.build_services(), today=lambda: DAY), answers, at_offer=project)
     user.wait()
     yield user
     user.session.shut_down()

@@ -35,14 +35,26 @@ from wizard.ui.widgets.results.figure_button import FigureButton
 from wizard.ui.widgets.tables.table import RowsTable
 
 
+def _busy_schedulers(window: QWidget) -> list[StepScheduler]:
+    return [scheduler for scheduler in window.findChildren(StepScheduler) if scheduler.busy]
+
+
 def has_pending_steps(window: QWidget) -> bool:
     """Return whether any of the window's step schedulers is still building or updating widgets."""
-    return any(scheduler.busy for scheduler in window.findChildren(StepScheduler))
+    return bool(_busy_schedulers(window))
 
 
-def wait_for_pending_steps(window: QWidget) -> None:
-    """Wait until the window is fully built and updated."""
-    wait_while(lambda: has_pending_steps(window))
+def wait_for_pending_steps(window: QWidget) -> bool:
+    """Wait until the window is fully built and updated; return False on timeout."""
+    schedulers: list[StepScheduler] = []
+
+    def is_busy() -> bool:
+        # Searching the window takes about as long as a step, so it waits until the known schedulers have finished.
+        if not any(isValid(scheduler) and scheduler.busy for scheduler in schedulers):
+            schedulers[:] = _busy_schedulers(window)
+        return bool(schedulers)
+
+    return wait_while(is_busy)
 
 
 def displayed_text(widget: QLabel | QAbstractButton) -> str:
@@ -189,12 +201,12 @@ class Person:
 
     def rest(self) -> None:
         """Wait until the visible widgets are fully built and have their final places."""
-        assert wait_while(lambda: has_pending_steps(self.window))
+        assert wait_for_pending_steps(self.window)
         active = QApplication.activeWindow()
         if active is None or not active.isVisible():
             # The offscreen platform does not restore focus after a popup or dialog closes.
             self.window.activateWindow()
-        assert wait_while(lambda: has_pending_steps(self.window))  # a result may have arrived meanwhile
+        assert wait_for_pending_steps(self.window)  # a result may have arrived meanwhile
         finish_layouts()
 
     def wait(self) -> None:

@@ -26,9 +26,11 @@ def wait_while(busy: Callable[[], bool], timeout_ms: int = 60_000) -> bool:
     timer = QTimer(interval=_POLL_MS)
     timer.timeout.connect(loop.quit)
     timer.start()
-    while busy() and not deadline.hasExpired():
+    while not deadline.hasExpired():
         loop.exec()
-    return not busy()
+        if not busy():
+            return True
+    return False
 
 
 def finish_layouts() -> None:

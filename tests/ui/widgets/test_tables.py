@@ -8,19 +8,16 @@ from PySide6.QtWidgets import QApplication
 
 from wizard.model.values.text import Text
 from wizard.ui.models.records import RecordColumn
-from wizard.ui.theme import Theme, ThemeMode, load_fonts
 from wizard.ui.widgets.tables.records import RecordsTable
 from wizard.ui.widgets.tables.table_view import ROW_HEIGHT, CellPainter
 
-pytestmark = pytest.mark.slow
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("theme")]
 
 
 LONG_NAME = "Samsung/Micron RI SATA 7.68TB (PM893/5400 PRO class)"
 
 
 def build_table(qapp: QApplication, *, wrap: bool) -> RecordsTable[tuple[str, str]]:
-    load_fonts(qapp)
-    Theme(qapp, ThemeMode.LIGHT)
     columns = [
         RecordColumn[tuple[str, str]](Text("What"), lambda record: record[0], 160),
         RecordColumn[tuple[str, str]](Text("Sum"), lambda record: record[1], 160, numeric=True),
