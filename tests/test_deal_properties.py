@@ -48,6 +48,7 @@ def keep_somehow(deal, dice, actions=("price", "send", "fit")):
     return deal.answer({"budget.net": (deal.total * Decimal("0.9")).quantize(1)}).fit()
 
 
+@pytest.mark.thinned(first=4)
 @pytest.mark.parametrize("seed", SEEDS)
 def test_naming_the_only_site_changes_no_hardware_or_price(seed):
     dice = random.Random(seed)
@@ -67,6 +68,7 @@ def test_storing_a_design_as_kept_changes_nothing(seed):
     assert (deal.hardware, deal.total) == before
 
 
+@pytest.mark.thinned(first=4)
 @pytest.mark.parametrize("seed", SEEDS)
 def test_after_a_change_of_the_vms_automatic_servers_are_those_of_a_fresh_project(seed):
     dice = random.Random(200 + seed)
@@ -97,7 +99,7 @@ def test_storing_the_trade_offs_of_a_budget_changes_nothing(seed):
     assert offered_trade_offs(stored.assessment) == offered_trade_offs(deal.assessment)
 
 
-@pytest.mark.thinned
+@pytest.mark.thinned(every=2)
 @pytest.mark.parametrize("seed", SEEDS)
 @pytest.mark.parametrize(
     ("path", "values"), [("preferences.subscription", SUBSCRIPTION_LEVELS), ("budget.subscription_years", range(1, 6))]

@@ -171,6 +171,7 @@ def test_a_pin_that_is_too_small_changes_nothing_else(names):
     assert len({design.standby and design.standby.method for design in designs}) == 1
 
 
+@pytest.mark.thinned(every=2)
 @each(PROJECTS)
 def test_the_stored_configuration_gives_the_same_design(names):
     project = project_with(*names)
@@ -184,6 +185,7 @@ def test_the_stored_configuration_gives_the_same_design(names):
     assert (kept.configuration, kept.price) == (design.configuration, design.price)
 
 
+@pytest.mark.thinned(every=3)
 @each(PROJECTS)
 def test_one_more_node_changes_only_what_it_marks(names):
     project = project_with(*names)
@@ -205,6 +207,7 @@ def test_one_more_node_changes_only_what_it_marks(names):
     assert {finding.rule for finding in changed.blockers} <= {finding.rule for finding in design.blockers}
 
 
+@pytest.mark.thinned(every=3)
 @each(PROJECTS)
 def test_offer_drill_and_handover_agree(names):
     project = project_with(*names)
@@ -238,6 +241,7 @@ def test_offer_drill_and_handover_agree(names):
     assert handover_text_files(plan, ENGLISH)["runbook.md"]
 
 
+@pytest.mark.thinned(every=3)
 @each(PROJECTS[::2])
 def test_the_handover_of_a_sent_offer_follows_the_current_vms(names):
     project = project_with(*names)

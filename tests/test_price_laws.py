@@ -1,11 +1,11 @@
 """The laws of prices hold after every short sequence of a seller's actions."""
 
-import os
 from dataclasses import replace
 
 import pytest
 
 from tests.support.deals import SIZER, vm_groups
+from tests.support.full_walk import IS_FULL_WALK
 from tests.support.prices.distributor_list import write_distributor_list
 from tests.support.prices.price_actions import ACTIONS, catalogue_from
 from tests.support.prices.price_laws import LAWS
@@ -33,13 +33,13 @@ WALKS = [
     ("first offer", 2, tuple(name for name in ACTIONS if name not in (*BESIDE_BUDGET, "fresh catalogue"))),
     ("short price list", 3, ("price", "keep estimate", "all included", "send", *OTHER_LISTS)),
     ("first offer", 3, (*CORE, "row margin", "add drive")),
-    ("usual margin", 3, ("cost", "price", "request by part", "all included", "add VMs", "margin", "save prices")),
+    ("usual margin", 2, ("cost", "price", "request by part", "all included", "add VMs", "margin", "save prices")),
     ("usual margin", 3, ("cost", "price", "add drive", "confirm servers")),
     ("two sites", 3, ("price", "row discount", "keep estimate", "all included")),
     ("two sites", 3, ("request by server", "add VMs", "send")),
     ("tight budget", 2, (*CORE, *BESIDE_BUDGET, "margin", "add drive")),
 ]
-if os.environ.get("RACKWRIGHT_FULL_WALK"):
+if IS_FULL_WALK:
     # Only a catalogue with a price list can be started afresh.
     ANY_DEAL = tuple(name for name in ACTIONS if name != "fresh catalogue")
     WALKS = [(deal, 3, tuple(ACTIONS) if deal == "short price list" else ANY_DEAL) for deal in DEALS]

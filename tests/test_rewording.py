@@ -88,19 +88,32 @@ def projects_of_today():
     yield draft_project(inventory_of([vm("erp", site="Hamburg"), vm("web", site="Lisbon")]))
 
 
+def check_reworded_states(paths):
+    """Check that rewording changes nothing that follows from these files, and return their states in order."""
+    command = [sys.executable, "-m", "tests.support.reworded", *paths]
+    reworded = json.loads(subprocess.run(command, cwd=DATA.parents[1], stdout=subprocess.PIPE, check=True).stdout)
+    assert reworded["sample"] == "Bayl 2 abqrf~"
+    for path in paths:
+        assert reworded["states"][str(path)] == stored_states(path), path
+    return [reworded["states"][str(path)] for path in paths]
+
+
+@pytest.mark.slow
+@pytest.mark.thinned(only=("earlier_keys", "0f5372f", "68f558a1"))
+@pytest.mark.parametrize(
+    "folder", [DATA / "earlier_keys", *sorted(DATA.glob("releases/*/"))], ids=lambda path: path.name
+)
+def test_rewording_every_sentence_changes_nothing_that_an_earlier_release_stored(folder):
+    assert check_reworded_states(sorted(folder.glob("*.rackwright")))
+
+
 @pytest.mark.slow
 def test_rewording_every_sentence_changes_nothing_that_is_stored(tmp_path):
     own = []
     for number, project in enumerate(projects_of_today()):
         own.append(tmp_path / f"{number}.rackwright")
         write_project(project, own[-1])
-    paths = [*own, *DATA.glob("earlier_keys/*.rackwright"), *DATA.glob("releases/*/*.rackwright")]
-    command = [sys.executable, "-m", "tests.support.reworded", *paths]
-    reworded = json.loads(subprocess.run(command, cwd=DATA.parents[1], stdout=subprocess.PIPE, check=True).stdout)
-    assert reworded["sample"] == "Bayl 2 abqrf~"
-    for path in paths:
-        assert reworded["states"][str(path)] == stored_states(path), path
-    *deals, (option,), (guided,), (imported,) = (reworded["states"][str(path)] for path in own)
+    *deals, (option,), (guided,), (imported,) = check_reworded_states(own)
     assert [states[0]["is_sent"] for states in deals] == [False, True] * len(DEALS)
     assert any(state["accepted"] for states in deals for state in states)
     for state in (state for states in deals for state in states):

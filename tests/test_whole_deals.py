@@ -332,7 +332,7 @@ ACTIONS = [
 ]
 
 
-@pytest.mark.thinned(first=12)
+@pytest.mark.thinned(first=6)
 @pytest.mark.parametrize("seed", range(example_count(20)))
 def test_each_action_changes_only_what_it_is_about(seed, tmp_path):
     walk = Walk(seed, tmp_path)

@@ -15,7 +15,7 @@ jobs:
       image: python:3.15-bookworm
       # The Corosync tests create network namespaces.
       options: --privileged
-    timeout-minutes: 150
+    timeout-minutes: 240
     steps:
       - uses: actions/checkout@v5
         with:

@@ -64,7 +64,7 @@ def assert_comes_true(change: PricedChange, deal: Deal) -> None:
 
 
 @pytest.mark.slow
-@pytest.mark.thinned(first=6)
+@pytest.mark.thinned(first=3)
 @pytest.mark.parametrize("seed", range(100))
 def test_the_terminal_prints_the_prices_of_the_window(seed, tmp_path, capsys):
     deal = unsaved_deal(seed)

@@ -214,6 +214,7 @@ def passages_with(deal, name, group):
 
 
 @pytest.mark.slow
+@pytest.mark.thinned(first=3)
 @pytest.mark.parametrize("seed", range(example_count(6)))
 def test_renaming_a_custom_item_changes_no_other_sentence_date_or_exclusion(seed):
     deal = ordinary_deal(seed, "en")

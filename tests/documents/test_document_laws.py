@@ -60,6 +60,7 @@ WARRANTY = {"warranty": "3 years"}
 WINDOWS = {"workload__groups__0__software": ["windows-server"]}
 
 
+@pytest.mark.thinned(first=8)
 @pytest.mark.parametrize("seed", range(example_count(16)))
 def test_the_laws_hold_in_both_languages(seed):
     for code in ("en", "de"):

@@ -121,6 +121,7 @@ def unlinked_figures(document: Document) -> list[tuple[str, str, str, str | None
     ]
 
 
+@pytest.mark.thinned(every=2)
 @pytest.mark.parametrize("path", EXAMPLES, ids=lambda path: path.stem)
 def test_every_figure_links_to_its_calculation_or_source(path: Path) -> None:
     document = offer_document(detailed_offer(path), language("en"))

@@ -38,6 +38,7 @@ def headroom(deal):
     return with_spare_growth(deal.offer).spare_growth_percent
 
 
+@pytest.mark.thinned(first=6)
 @pytest.mark.parametrize("seed", range(example_count(12)))
 def test_the_hardware_takes_the_printed_headroom(seed):
     deal = ordinary_deal(seed)

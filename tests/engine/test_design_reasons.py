@@ -69,6 +69,7 @@ def test_the_vm_ports_name_the_requirement_that_set_their_speed(count, vm, gbps,
 
 
 @pytest.mark.slow
+@pytest.mark.thinned(first=12)
 @pytest.mark.parametrize("seed", range(example_count(24)))
 def test_a_stated_reason_is_true_of_the_design(seed):
     dice = random.Random(seed)

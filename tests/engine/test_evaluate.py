@@ -150,6 +150,7 @@ def problems_of(design):
 
 
 @pytest.mark.slow
+@pytest.mark.thinned(every=2)
 @pytest.mark.parametrize("situation", range(len(SITUATIONS)))
 @few_examples
 @given(guests=st.lists(groups, min_size=1, max_size=2), archive=st.integers(0, 1), seed=st.integers(0, 99))

@@ -164,6 +164,7 @@ def test_a_site_that_is_removed_after_sending_stays_as_a_section_of_removed_item
 
 
 @pytest.mark.slow
+@pytest.mark.thinned(every=3)
 @pytest.mark.parametrize("path", sorted(RELEASES.glob("*/sent*.rackwright")), ids=lambda p: f"{p.parent.name}-{p.stem}")
 def test_a_revision_of_an_earlier_release_and_its_successor_keep_the_sent_numbers(path):
     project = read_project(path)

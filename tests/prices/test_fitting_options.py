@@ -233,6 +233,7 @@ FEATURES = [
 ]
 
 
+@pytest.mark.thinned(first=6)
 @pytest.mark.parametrize("seed", range(example_count(12)))
 def test_no_server_has_a_part_that_does_not_fit(seed):
     rng = random.Random(seed)

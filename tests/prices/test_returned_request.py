@@ -109,6 +109,7 @@ def test_the_costs_add_up_to_the_suppliers_total(tmp_path, example, kind, code, 
 
 
 @pytest.mark.sweep
+@pytest.mark.thinned
 @pytest.mark.parametrize("per_server", [False, True])
 @pytest.mark.parametrize("path", sorted(RELEASES.glob("*/requests/*")), ids=lambda path: path.name)
 def test_the_request_of_an_earlier_release_loads_completely(tmp_path, path, per_server):

@@ -67,7 +67,7 @@ def rank(choice):
     return list(LEVEL_TITLES).index(achieved_failure_level(choice.design))
 
 
-@pytest.mark.thinned(first=9)
+@pytest.mark.thinned(first=7)
 @pytest.mark.parametrize(("size", "layout", "percent"), cases())
 def test_the_statements_agree_with_the_figures(size, layout, percent):
     project = answered(size, layout, percent)

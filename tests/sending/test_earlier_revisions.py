@@ -88,6 +88,7 @@ def sold_at_all_sites(project):
     return quantities
 
 
+@pytest.mark.thinned
 @pytest.mark.parametrize("options", [["--reprice"], ["--on", "2027-01-15"]], ids=["repriced", "renewed"])
 @pytest.mark.parametrize(("name", "is_sufficient"), FLEETS.items())
 def test_fleet_of_the_first_release_keeps_its_items_or_is_refused(name, is_sufficient, options, tmp_path, capsys):

@@ -87,7 +87,7 @@ _COMBINED += [names for names in seeded_triples(40) if not expects_blocker(names
 
 
 @pytest.mark.slow
-@pytest.mark.thinned(first=10)
+@pytest.mark.thinned(first=5)
 @pytest.mark.parametrize("names", _COMBINED, ids=str)
 def test_no_combination_of_features_is_sold_twice(names):
     check_nothing_is_sold_twice(Deal(project_with(*names)))

@@ -214,6 +214,7 @@ def test_the_chapter_is_left_out_if_page_one_has_all_rows():
     assert has_chapter(deal.apply(price_row_click(deal.pricer, "daily", ENGLISH).project))
 
 
+@pytest.mark.thinned(every=4)
 @pytest.mark.parametrize(
     "path", sorted(RELEASES.glob("*/sent*.rackwright")), ids=lambda path: "/".join(path.parts[-2:])
 )
@@ -249,7 +250,7 @@ def with_random_edits(project, chance):
     return with_answers(project, dict(chance.sample(list(edits.items()), 4)))
 
 
-@pytest.mark.thinned(first=6)
+@pytest.mark.thinned(first=3)
 @pytest.mark.parametrize("names", seeded_triples(example_count(30)), ids=" + ".join)
 def test_the_rows_add_up_and_an_unchanged_project_has_none(names):
     chance = random.Random(" ".join(names))

@@ -149,6 +149,7 @@ def test_the_end_of_a_long_text_is_shown_if_it_has_changed():
 
 
 @pytest.mark.slow
+@pytest.mark.thinned(every=5)
 @pytest.mark.parametrize(
     "path", sorted(RELEASES.glob("*/sent*.rackwright")), ids=lambda path: "/".join(path.parts[-2:])
 )

@@ -64,6 +64,7 @@ def positions_of(offer):
 
 
 @pytest.mark.slow
+@pytest.mark.thinned(every=3)
 @pytest.mark.parametrize("name", EXAMPLES)
 def test_price_changes_alter_neither_a_sent_revision_nor_its_handover(name):
     project = sent_project(name)
@@ -81,6 +82,7 @@ def test_price_changes_alter_neither_a_sent_revision_nor_its_handover(name):
 
 
 @pytest.mark.slow
+@pytest.mark.thinned(every=2)
 @pytest.mark.parametrize("name", EXAMPLES)
 def test_hardware_of_an_older_revision_is_rebuilt_from_its_positions(name):
     """Earlier releases had neither onboard ports nor items by location; ``tests/data/releases`` has their fleets."""

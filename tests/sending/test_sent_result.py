@@ -60,6 +60,7 @@ def items_of(offer):
 
 
 @pytest.mark.slow
+@pytest.mark.thinned(every=2)
 @pytest.mark.parametrize("seed", SEEDS)
 @pytest.mark.parametrize("layout", LAYOUTS)
 def test_no_rule_changes_a_figure_or_a_sentence(layout, seed, monkeypatch):
@@ -74,6 +75,7 @@ def test_no_rule_changes_a_figure_or_a_sentence(layout, seed, monkeypatch):
 
 
 @pytest.mark.slow
+@pytest.mark.thinned(every=2)
 @pytest.mark.parametrize("seed", SEEDS)
 @pytest.mark.parametrize("layout", LAYOUTS)
 def test_repricing_and_discounts_change_no_item(layout, seed):
@@ -87,6 +89,7 @@ def test_repricing_and_discounts_change_no_item(layout, seed):
 
 
 @pytest.mark.slow
+@pytest.mark.thinned(every=2)
 @pytest.mark.parametrize("seed", SEEDS)
 @pytest.mark.parametrize("layout", LAYOUTS)
 def test_an_extra_that_only_adds_parts_costs_something(layout, seed):

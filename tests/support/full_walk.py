@@ -5,6 +5,8 @@ from collections import Counter, defaultdict
 
 from tests.support.property_runs import EXAMPLES_OVERRIDE
 
+IS_FULL_WALK = bool(os.environ.get("RACKWRIGHT_FULL_WALK"))
+
 
 def covering_cases(cases):
     """Return few cases in which each parameter takes each of its values, about equally often."""
@@ -24,9 +26,21 @@ def covering_cases(cases):
         uses.update(values[best])
 
 
+def ordinary_cases(cases, *, first=None, every=None, only=None):
+    """Return the cases of one sweep that an ordinary run keeps. The options are those of the marker."""
+    if first is not None:
+        return cases[:first]
+    if every is not None:
+        return cases[::every]
+    if only is not None:
+        named = [case for case in cases if case.callspec.id in only]
+        return named or cases  # Other cases have been selected by name.
+    return covering_cases(cases)
+
+
 def cases_for_full_walk_only(items):
     """Return the cases that an ordinary run leaves out of the tests that are marked ``thinned``."""
-    if os.environ.get("RACKWRIGHT_FULL_WALK") or EXAMPLES_OVERRIDE is not None:
+    if IS_FULL_WALK or EXAMPLES_OVERRIDE is not None:
         return set()
     sweeps = defaultdict(list)
     for item in items:
@@ -34,7 +48,6 @@ def cases_for_full_walk_only(items):
             sweeps[item.nodeid.partition("[")[0]].append(item)
     left_out = set()
     for cases in sweeps.values():
-        first = cases[0].get_closest_marker("thinned").kwargs.get("first")
-        kept = covering_cases(cases) if first is None else cases[:first]
+        kept = ordinary_cases(cases, **cases[0].get_closest_marker("thinned").kwargs)
         left_out |= set(cases) - set(kept)
     return left_out

@@ -198,7 +198,7 @@ WORDINGS = {
 }
 
 
-@pytest.mark.thinned(first=3)
+@pytest.mark.thinned(first=2)
 @pytest.mark.parametrize("seed", range(6))
 def test_fitting_never_turns_a_met_row_into_an_unmet_one(tmp_path: Path, seed: int) -> None:
     random = Random(seed)

@@ -1,14 +1,13 @@
 """An unedited draft keeps the hardware that it showed, whatever changes around it."""
 
-import os
-
 import pytest
 
+from tests.support.full_walk import IS_FULL_WALK
 from tests.support.ui.sellers_days import KINDS, SellersDays
 
 pytestmark = pytest.mark.slow
 
-_DAYS = 6 if os.environ.get("RACKWRIGHT_FULL_WALK") else 3
+_DAYS = 6 if IS_FULL_WALK else 2
 
 
 @pytest.mark.thinned(first=2)

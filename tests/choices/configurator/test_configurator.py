@@ -18,6 +18,7 @@ def test_every_hardware_pin_is_in_exactly_one_row():
     assert sorted(pin for row in HARDWARE_ROWS for pin in row.pins) == sorted(HARDWARE_PINS)
 
 
+@pytest.mark.thinned(only=("small-company-ha",))
 @pytest.mark.parametrize("name", ["vmware-replacement", "small-company-ha", "branch-office"])
 def test_pinning_any_shown_value_keeps_the_price(name):
     project = example(name)

@@ -52,6 +52,7 @@ def scopes_of(design):
     return [PinScope.of(design, site) for site in by_role.values() or [None]]
 
 
+@pytest.mark.thinned(every=2)
 @pytest.mark.parametrize("name", NAMES)
 def test_a_step_changes_its_row_and_marks_the_others(name):
     project, design = opened(name)
@@ -73,6 +74,7 @@ def test_a_step_changes_its_row_and_marks_the_others(name):
     assert steps
 
 
+@pytest.mark.thinned(every=2)
 @pytest.mark.parametrize("name", ["vmware-replacement", "small-company-ha", "san-reuse", "fleet"])
 def test_a_chosen_part_changes_its_row_and_marks_the_others(name):
     project, design = opened(name)

@@ -295,6 +295,7 @@ def test_missing_information_is_reported_only_when_missing():
 
 
 @pytest.mark.slow
+@pytest.mark.thinned(first=12)
 @pytest.mark.parametrize("seed", range(24))
 def test_extensions_suffice_and_cost_no_more_than_a_new_design(seed):
     pick = random.Random(seed).choice

@@ -15,7 +15,7 @@ def violations(project):
     return sorted({violation for law in laws.LAWS for violation in law(project, design)})
 
 
-@pytest.mark.thinned(first=4)
+@pytest.mark.thinned(first=2)
 @pytest.mark.parametrize("first_seed", range(0, 600, 10))
 def test_the_laws_hold_with_each_connector(first_seed):
     found = {}

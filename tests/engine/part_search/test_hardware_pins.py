@@ -235,7 +235,7 @@ def test_a_project_needs_vms_or_hardware(catalogue, rules):
 
 
 @pytest.mark.slow
-@pytest.mark.thinned(first=20)
+@pytest.mark.thinned(first=10)
 @pytest.mark.parametrize("seed", range(60))
 def test_random_pins_are_kept_and_blockers_have_figures(catalogue, rules, seed):
     project = random_project(seed, catalogue)

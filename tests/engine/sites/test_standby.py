@@ -207,6 +207,7 @@ def test_changing_one_site_sizes_and_evaluates_only_that_site(monkeypatch):
 
 
 @pytest.mark.slow
+@pytest.mark.thinned(first=12)
 @pytest.mark.parametrize("seed", range(example_count(24)))
 def test_every_design_meets_its_site_targets_and_the_drill_confirms_them(seed):
     rng = random.Random(seed)

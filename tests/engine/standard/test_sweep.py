@@ -65,7 +65,7 @@ def is_backup_bay(deviation):
     return deviation.rule == "bays" and str(deviation.text).startswith("A backup server has")
 
 
-@pytest.mark.thinned(first=8)
+@pytest.mark.thinned(first=4)
 @pytest.mark.parametrize("seed", range(int(EXAMPLES_OVERRIDE or 24)))
 def test_the_recommendation_meets_its_standard_and_a_further_node_saves_too_little(seed):
     prices = []

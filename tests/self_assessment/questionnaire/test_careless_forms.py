@@ -234,6 +234,7 @@ SHEETS = (CONTACTS, [["We need a second site."]], [["Share", "Size (TB)"], ["Arc
 
 
 @pytest.mark.slow
+@pytest.mark.thinned(first=10)
 @pytest.mark.parametrize("seed", range(40))
 def test_any_form_opens_and_each_answer_is_used_or_listed(tmp_path, seed):
     random = Random(seed)

@@ -155,6 +155,7 @@ def _completed(tmp_path, seed, statement=None, hosts=3):
 
 
 @pytest.mark.sweep
+@pytest.mark.thinned(first=20)
 @pytest.mark.parametrize("seed", range(example_count(40)))
 def test_any_form_gets_right_amounts_and_names_the_others(tmp_path, seed):
     generated, schedule = _completed(tmp_path, seed)

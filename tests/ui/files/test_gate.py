@@ -98,6 +98,7 @@ class HurriedSeller:
 EVENTS = ("click", "new_prices", "new_day")
 
 
+@pytest.mark.thinned
 @pytest.mark.parametrize("event", EVENTS)
 @pytest.mark.parametrize("command", ["save", "export", "print", "finalise"])
 def test_a_file_has_what_the_window_shows_once_it_has_settled(open_window, tmp_path, command, event):

@@ -70,7 +70,7 @@ def is_total(person, text):
     return abs(stated_total(text) - person.session.offer_total()) < 1
 
 
-@pytest.mark.thinned(first=6)
+@pytest.mark.thinned(first=2)
 @pytest.mark.parametrize(("seed", "budget_percent"), [(seed, budget) for seed in range(10) for budget in (None, 85)])
 def test_the_stated_total_comes_true(seller, tmp_path, seed, budget_percent):
     dice = random.Random(seed)

@@ -102,6 +102,7 @@ def act(person, dice):
         assert wait_while(lambda: session.busy)
 
 
+@pytest.mark.thinned(first=2)
 @pytest.mark.parametrize("seed", range(example_count(3)))
 def test_the_settled_window_has_the_figures_of_a_fresh_sizing(open_window, tmp_path, seed):
     dice = random.Random(seed)

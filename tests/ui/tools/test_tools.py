@@ -83,6 +83,7 @@ def test_keys_typed_while_a_tool_is_built_reach_its_first_field(open_window: Ope
 
 
 @pytest.mark.slow
+@pytest.mark.thinned
 @pytest.mark.parametrize("letter", TITLES_BY_SHORTCUT)
 @pytest.mark.parametrize("turns", [0, 1, 3, 6])
 def test_escape_closes_a_tool_that_is_being_built(open_window: OpenWindow, letter: str, turns: int) -> None:
