@@ -45,6 +45,8 @@ osd_objectstore = memstore
 osd_crush_chooseleaf_type = 0
 osd_pool_default_size = 1
 osd_pool_default_pg_autoscale_mode = off
+# A lease of one hour outlasts a freeze. A lone OSD whose lease has expired can stay "laggy" and answer no more.
+osd_pool_default_read_lease_ratio = 180
 osd_class_load_list = *
 osd_class_default_list = *
 rbd_mirror_image_state_check_interval = 1
