@@ -39,7 +39,6 @@ def test_only_the_chosen_parts_are_copied(design, prices):
 
 
 @pytest.mark.slow
-@pytest.mark.thinned(every=3)
 @pytest.mark.parametrize("feature", FEATURES)
 def test_sent_hardware_is_copied_unless_it_is_another_customers(feature):
     sent = send(project_with(feature))
