@@ -34,7 +34,8 @@ def ordinary_cases(cases, *, first=None, every=None, only=None):
         return cases[::every]
     if only is not None:
         named = [case for case in cases if case.callspec.id in only]
-        return named or cases  # Other cases have been selected by name.
+        # If the command line has selected only other cases, those run.
+        return named or cases
     return covering_cases(cases)
 
 

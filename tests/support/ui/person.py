@@ -49,7 +49,7 @@ def wait_for_pending_steps(window: QWidget) -> bool:
     schedulers: list[StepScheduler] = []
 
     def is_busy() -> bool:
-        # Searching the window takes about as long as a step, so it waits until the known schedulers have finished.
+        # Searching the window is slow, so search again only when the known schedulers have finished.
         if not any(isValid(scheduler) and scheduler.busy for scheduler in schedulers):
             schedulers[:] = _busy_schedulers(window)
         return bool(schedulers)
