@@ -16,6 +16,7 @@ from tests.support.questionnaires import returned_project
 from tests.support.tender.schedules import priced, read_form, row_named
 from wizard.engine.requirements.held_trade_offs import held_trade_offs
 from wizard.flow.export_options import Order
+from wizard.flow.offers import make_offer
 from wizard.flow.quoting import order_contents
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.stored.sent_result import stored_offer
@@ -45,7 +46,7 @@ VERSIONS = {
     "f94c7046": "0.10.0",
     "d8acc59a": "0.11.0",
     "ca9aae99": "0.12.0",
-    "68f558a1": "0.13.0",
+    "e61b7aa7": "0.13.0",
 }
 WITH_RESULTS = [path for release in VERSIONS for path in sorted(RELEASES.glob(f"{release}/sent*.rackwright"))]
 
@@ -335,3 +336,11 @@ def test_a_field_without_effect_does_not_keep_a_project_from_opening(tmp_path):
     path = tmp_path / "imported.rackwright"
     path.write_text(json.dumps(fields), encoding="utf-8")
     assert read_project(path).inventory.derived_used == (7,)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("name", "total"), [("follow-up", 37_612), ("renewal", 4_444)])
+def test_a_follow_up_and_a_renewal_keep_their_total(name, total):
+    project = read_project(RELEASES / "e61b7aa7" / f"{name}.rackwright")
+    day = date(2026, 12, 1)
+    assert make_offer(project, SIZER.size(project, day, depth="offered"), on=day).total_net == total
