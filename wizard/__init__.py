@@ -5,4 +5,4 @@ import os
 # Pydantic scans every installed package for plugins. This program uses none, and the scan is slow.
 os.environ.setdefault("PYDANTIC_DISABLE_PLUGINS", "__all__")
 
-__version__ = "0.13.0"
+__version__ = "0.14.0"
