@@ -11,12 +11,14 @@ from pydantic import BaseModel
 
 from tests.support.commands import run_command
 from tests.support.days import DAY
-from tests.support.deals import Deal
+from tests.support.deals import Deal, deal_of
 from tests.support.offers.secrets import amount_spellings, extract_all_texts
 from tests.support.paths import ROOT
 from tests.support.prices.article_lists import catalogue_with, write_list
+from wizard.choices.results.options import keep_option
 from wizard.flow.sizing import Sizer
 from wizard.inventory.regrouping import with_choices, with_vms_changed
+from wizard.model.inputs.offer_terms import GroupTerms, SizedEdit
 from wizard.model.inputs.project import Project
 from wizard.model.inputs.stored_inventory import VmRule
 from wizard.model.parts.catalogue import Price, SavedArticle
@@ -45,6 +47,8 @@ COST = Decimal("611.83")
 MARGIN = Decimal("17.31")
 BUDGET = Decimal(187_654)
 EARLIER_BUDGET = Decimal(176_543)
+FALLBACK_PRICE = Decimal("14731.29")
+FALLBACK_DISCOUNT = Decimal("41.77")
 
 
 class PrivateValue(NamedTuple):
@@ -68,8 +72,21 @@ PRIVATE_VALUES = {
         amount_spellings(MARGIN),
         {SELLER},
         "Pricing.markup_percent Pricing.margin_percent OfferTerms.usual_margin_percent "
-        "OfferTerms.margin_floor_percent ServerPrice.confirmed_margin_percent",
+        "OfferTerms.margin_floor_percent ServerPrice.confirmed_margin_percent Price.discount_percent",
     ),
+    "unshown option": PrivateValue(
+        {"MarkedFallback"},
+        {SELLER, REPORT},
+        "DesignOption.name ComparedDesign.option PositionTerms.note SizedEdit.text GroupTerms.title "
+        "WarningWaiver.reason",
+    ),
+    "unprinted price": PrivateValue(
+        amount_spellings(FALLBACK_PRICE) | amount_spellings(FALLBACK_DISCOUNT),
+        {SELLER, REPORT},
+        "ServerPrice.unit_net ServerPrice.selling_discount_percent PricedPart.unit_net PositionTerms.unit_net "
+        "PositionTerms.list_net PositionTerms.discount_percent SizedEdit.confirmed_net GroupTerms.discount_percent",
+    ),
+    "cheaper part": PrivateValue({"marked-cheaper"}, {SELLER}, "OfferTerms.accepted_parts OfferTerms.declined_parts"),
     "supplier": PrivateValue(
         {"MarkedSupplier"}, {SELLER}, "Price.source PositionTerms.price_source PositionTerms.supplier_remark"
     ),
@@ -90,7 +107,11 @@ PRIVATE_VALUES = {
     "rule name": PrivateValue({"MarkedRule"}, {SELLER}, "VmRule.name"),
     "host name": PrivateValue({"marked-node"}, {SELLER, INSTALLER}, "Project.handover"),
 }
-"""The fields of a project that are not listed here are in ``tests/data/public_fields.txt``."""
+"""The fields of a project that are not listed here are in ``tests/data/public_fields.txt``.
+
+An option, and an item's price and text, are private unless the pages print them. The tests of the embedded project
+check what cannot hold a mark: the changes by hand, earlier hardware and ``only_own_parts``.
+"""
 REQUIREMENT = "ISO 27001"
 UNOFFERED = "MarkedStock"
 """The mark of a stored row and of a saved article that no offer has. They stay in the catalogue, so no file has it."""
@@ -139,7 +160,7 @@ def marks_in_file(path):
 @cache
 def marked_sizer():
     catalogue = bundled_catalogue()
-    marks = {"purchase_net": COST, "source": "MarkedSupplier"}
+    marks = {"purchase_net": COST, "source": "MarkedSupplier", "discount_percent": MARGIN}
     prices = {
         part.id: part.price.model_copy(update=marks | {"list_net": part.price.net}) for part in catalogue.parts.values()
     }
@@ -185,11 +206,41 @@ def marked_project():
             "contents": tuple(part.model_copy(update={"purchase_net": COST}) for part in price.contents),
         }
     )
-    deal.terms(server_prices=(marked_price,)).answer({"budget.net": EARLIER_BUDGET}).send()
+    deal.terms(server_prices=(marked_price,))
+    _add_unshown_option(deal)
+    deal.answer({"budget.net": EARLIER_BUDGET}).send()
     return deal.answer({"budget.net": BUDGET}).terms(discount_percent=Decimal(2)).project
 
 
+def _add_unshown_option(deal):
+    """Keep other hardware as an option that no page compares, with prices for its server and for a part."""
+    other = deal_of(3, availability__ha=False, backup__wanted=False).type_server_price(FALLBACK_PRICE)
+    (price,) = other.project.offer.server_prices
+    contents = tuple(part.model_copy(update={"unit_net": FALLBACK_PRICE}) for part in price.contents)
+    price = price.model_copy(update={"contents": contents, "selling_discount_percent": FALLBACK_DISCOUNT})
+    edit = SizedEdit(
+        key=other.line("nodes", "cpus").key,
+        discount_percent=FALLBACK_DISCOUNT,
+        **dict.fromkeys(("text", "note"), "MarkedFallback"),
+        **dict.fromkeys(("unit_net", "list_net", "confirmed_net"), FALLBACK_PRICE),
+    )
+    heading = GroupTerms(group="ups", title="MarkedFallback", discount_percent=FALLBACK_DISCOUNT)
+    terms = deal.project.offer
+    deal.answer(
+        {
+            "options": keep_option(other.project, other.design, "MarkedFallback").options,
+            "comparison": [{"option": "MarkedFallback, since renamed"}],
+            "offer.server_prices": (*terms.server_prices, price),
+            "offer.edits": (*terms.edits, edit),
+            "offer.groups": (*terms.groups, heading),
+            "offer.set_aside": [{"warning": "of/the/option", "reason": "MarkedFallback"}],
+        }
+    )
+
+
 _MARKED_ANSWERS = {
+    "offer.accepted_parts": ["marked-cheaper"],
+    "offer.declined_parts": ["marked-cheaper"],
     "customer.name": "Imaginary Instruments Ltd",
     "offer.vendor": "Example Systems Ltd",
     "offer.usual_margin_percent": MARGIN,

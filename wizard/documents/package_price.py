@@ -14,7 +14,7 @@ from decimal import Decimal
 from typing import Literal
 
 from wizard.model.inputs.offer_terms import KEPT_HEADING, NO_ITEM_DISCOUNT, SentPosition
-from wizard.model.inputs.project import Project
+from wizard.model.inputs.project import Project, Revision
 from wizard.model.labels.names import join_texts
 from wizard.model.sales.offer import PACKAGE_HEADING, BillGroup, Offer, OfferLine
 from wizard.model.sales.running_costs import (
@@ -172,25 +172,23 @@ def _hide_project_prices(project: Project) -> Project:
     no_price = {"unit_net": None, "list_net": None, **NO_ITEM_DISCOUNT}
     lists = {
         "groups": tuple(group.model_copy(update=no_discount) for group in terms.groups),
-        "edits": tuple(edit.model_copy(update=no_price) for edit in terms.edits),
+        "edits": tuple(edit.model_copy(update={**no_price, "confirmed_net": None}) for edit in terms.edits),
         "server_prices": (),
         "positions": tuple(position.model_copy(update={**no_price, "proposed": None}) for position in terms.positions),
     }
-    revisions = tuple(
-        sent.model_copy(
-            update={
-                "asked": _hide_project_prices(sent.asked),
-                "positions": tuple(_without_amounts(position) for position in sent.positions),
-            }
-        )
-        for sent in project.revisions
-    )
+    revisions = tuple(map(without_item_prices, project.revisions))
     return project.model_copy(
         update={
             "offer": terms.model_copy(update={**lists, **no_discount, "discount_rest_net": None}),
             "revisions": revisions,
         }
     )
+
+
+def without_item_prices(revision: Revision) -> Revision:
+    """Return a revision with its totals as its only amounts."""
+    positions = tuple(map(_without_amounts, revision.positions))
+    return revision.model_copy(update={"asked": _hide_project_prices(revision.asked), "positions": positions})
 
 
 def _without_amounts(position: SentPosition) -> SentPosition:
