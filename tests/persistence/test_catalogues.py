@@ -92,6 +92,7 @@ def earlier_catalogue(tmp_path: Path, raw: dict[str, Any]) -> Path:
     raw["platforms"] = [server for server in servers if small not in server["cpu_families"]]
     raw["cpus"] = [cpu for cpu in raw["cpus"] if cpu["family"] not in (small, "SP6-8004")]
     raw["indicative"] = False
+    del raw["server_data_version"]
     path = tmp_path / "own.json"
     path.write_text(json.dumps(raw), encoding="utf-8")
     return path

@@ -23,22 +23,13 @@ from wizard.model.values.text import Text
 from wizard.paths import check_path
 from wizard.persistence.faults import describe_validation_errors, truncate_faults, with_location
 from wizard.persistence.files import DocumentType, read_bytes, read_document, write_file
-from wizard.persistence.server_corrections import with_corrected_servers
+from wizard.persistence.server_corrections import bundled_corrections, with_corrections
 from wizard.persistence.settings import is_in_config_folder
 from wizard.persistence.versions import StoredVersion, content_version
 
 BUNDLED_CATALOGUE_FILE = "indicative-2026-11.json"
 
 _CATALOGUE: DocumentType[Catalogue] = DocumentType(CATALOGUE_FORMAT, TypeAdapter(Catalogue), Catalogue)
-_FIELDS_WITH_BUNDLED_DEFAULT = (
-    ("switches", "grade"),
-    ("platforms", "edge"),
-    ("platforms", "gpu_limits"),
-    ("platforms", "onboard_ports"),
-    ("platforms", "module_sizes"),
-    ("adapters", "one_speed"),
-    ("subscriptions", "tickets"),
-)
 
 
 def read_catalogue(path: Path) -> Catalogue:
@@ -65,8 +56,8 @@ def catalogue_of(own: Path | None) -> Catalogue:
     """Return the user's own catalogue, or the bundled one if there is none."""
     if own is None:
         return bundled_catalogue()
-    corrected = with_corrected_servers(read_catalogue(own), bundled_catalogue())
-    catalogue = _with_listed_parts(_with_bundled_classes(corrected))
+    corrected = with_corrections(read_catalogue(own), bundled_catalogue(), bundled_corrections())
+    catalogue = _with_listed_parts(corrected)
     return catalogue if catalogue.price_levels else with_price_levels(catalogue)
 
 
@@ -108,52 +99,6 @@ def _with_listed_parts(catalogue: Catalogue) -> Catalogue:
         listed = tuple(dict.fromkeys((*mapping.listed, *mapping.aliases.values())))
         mappings.append(mapping.model_copy(update={"listed": listed}))
     return catalogue.model_copy(update={"price_lists": mappings})
-
-
-def _with_bundled_classes(catalogue: Catalogue) -> Catalogue:
-    """Add the bundled values and manufacturers' servers to a copy of the catalogue that was made before them."""
-    bundled = bundled_catalogue().parts
-    changed = _lists_with_maker_servers(catalogue)
-    for name, field in _FIELDS_WITH_BUNDLED_DEFAULT:
-        listed = changed.get(name, catalogue.groups[name])
-        parts = tuple(_with_bundled_value(part, bundled.get(part.id), field) for part in listed)
-        if parts != catalogue.groups[name]:
-            changed[name] = parts
-    return catalogue.replaced(changed) if changed else catalogue
-
-
-def _with_bundled_value(part: Part, bundled: Part | None, field: str) -> Part:
-    value = getattr(bundled, field, None)
-    if getattr(part, field) or not value:
-        return part
-    # Nothing says that the seller's product has the ports of its class.
-    if field == "onboard_ports" and part.generic and part.sold_as:
-        return part
-    return part.model_copy(update={field: value})
-
-
-def _lists_with_maker_servers(catalogue: Catalogue) -> dict[str, tuple[Part, ...]]:
-    """Return the lists that gain the missing ``maker_only`` servers, and the processors that only these take."""
-    bundled = bundled_catalogue()
-    servers = [server for server in bundled.platforms if server.maker_only and server.id not in catalogue.parts]
-    if not servers:
-        return {}
-    families = {family for server in servers for family in server.cpu_families}
-    # A further processor for one of the catalogue's own servers could change a design that names no manufacturer.
-    families -= {family for server in catalogue.platforms for family in server.cpu_families}
-    families -= {cpu.family for cpu in catalogue.cpus}
-    cpus = [cpu for cpu in bundled.cpus if cpu.family in families and cpu.id not in catalogue.parts]
-
-    def as_example(part: Part) -> Part:
-        # Like the other example prices, it stays in its currency and is converted in an offer.
-        currency = None if catalogue.currency == bundled.currency else bundled.currency
-        price = part.price.model_copy(update={"indicative": True, "currency": currency})
-        return part.model_copy(update={"price": price})
-
-    return {
-        "platforms": (*catalogue.platforms, *map(as_example, servers)),
-        "cpus": (*catalogue.cpus, *map(as_example, cpus)),
-    }
 
 
 def write_catalogue(catalogue: Catalogue, path: Path, instead_of: str | None = None) -> str:

@@ -128,7 +128,9 @@ def test_an_earlier_copy_of_the_catalogue_still_has_data_centre_switches_and_edg
     full = bundled_catalogue()
     ungraded = tuple(switch.model_copy(update={"grade": None}) for switch in full.switches)
     plain = tuple(platform.model_copy(update={"edge": False}) for platform in full.platforms)
-    write_catalogue(full.replaced({"switches": ungraded, "platforms": plain}), tmp_path / "own.json")
+    write_catalogue(
+        full.replaced({"switches": ungraded, "platforms": plain}, server_data_version=0), tmp_path / "own.json"
+    )
     assert "grade" not in (tmp_path / "own.json").read_text(encoding="utf-8").replace("upgrade", "")
     own = catalogue_of(tmp_path / "own.json")
     assert (own.switches, own.platforms) == (full.switches, full.platforms)
