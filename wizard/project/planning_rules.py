@@ -26,7 +26,7 @@ _AREAS: Final[Mapping[tuple[str, ...], Text]] = {
     ("power", "ups"): Text("Power"),
     ("existing", "expansion"): Text("Expansion"),
     ("windows", "sql", "licence"): Text("Licences"),
-    ("estimate",): Text("Estimates"),
+    ("estimate", "staying"): Text("Estimates"),
     ("services", "moving", "schedule"): Text("Services"),
     ("choice", "budget", "kept", "meeting", "question", "revision", "subscription"): Text("Recommendation"),
 }

@@ -43,6 +43,8 @@ WINDOWS = project_with("licences")
 CONTRACT = "VMware renewal"
 MICROSOFT = "Microsoft licences"
 HARDWARE = "New hardware"
+NO_SURPLUS = {"licensed_cores": 48}
+"""The VMs need all of these cores, so the renewal counts in full."""
 
 
 def offer_with(hypervisor="vmware", hosts=(HOSTS,), terms=None, base=BASE, on=DAY, **costs):
@@ -82,7 +84,9 @@ def test_the_worked_example():
     offer = offer_with()
     offered = offer.costs.inputs | {name: replace(offer.costs.inputs[name], value=net) for name, net in sold.items()}
     in_month_12 = month_date(DAY, 12)
-    costs = RunningCosts(renewal_net=48_000, contract_until=in_month_12, refresh_on=in_month_12, migration_net=25_000)
+    costs = RunningCosts(
+        renewal_net=48_000, contract_until=in_month_12, refresh_on=in_month_12, migration_net=25_000, **NO_SURPLUS
+    )
     case = compare_with_staying(replace(offer, groups=()), costs, running_defaults(), offered)
     assert list(lines(replace(offer, costs=case)).values()) == [-24_000, -11_000, -25_000, 192_000]
     assert (case.today_total, case.total, case.case.break_even_renewal) == (336_000, 204_000, 15_000)
@@ -101,14 +105,14 @@ def test_hosts_count_in_each_identical_branch():
 
 
 def test_a_renewal_quote_replaces_the_estimate_and_confirms_the_costs():
-    row = offer_with(confirmed=None, renewal_net=12_000, contract_until="2027-04-30").costs.today[-1]
+    row = offer_with(confirmed=None, renewal_net=12_000, contract_until="2027-04-30", **NO_SURPLUS).costs.today[-1]
     assert (row.total, row.basis) == (54_000, "quoted")
 
 
 @pytest.mark.parametrize(("day", "due_in", "renewed"), [(1, 13, 53), (31, 13, 53)])
 def test_the_calendar_month_of_the_offer_is_the_first(day, due_in, renewed):
     dates = {"contract_until": "2027-06-30", "refresh_on": "2027-12-31"}
-    offer = offer_with(on=date(2026, 12, day), renewal_net=24_000, refresh_net=70_000, **dates)
+    offer = offer_with(on=date(2026, 12, day), renewal_net=24_000, refresh_net=70_000, **dates, **NO_SURPLUS)
     hardware, *_, renewal = offer.costs.today
     assert f"you buy hardware for 70,000 in {due_in} months" in str(hardware.note)
     assert str(renewal.note) == f"{renewed} months at 24,000 a year, from July 2027"
@@ -362,9 +366,8 @@ def test_each_feature_has_a_consistent_case(feature):
     ],
 )
 def test_cores_that_staying_would_not_need_are_no_saving(licensed_share, host_share, costs, reduced_years):
-    (nodes,) = (nodes for nodes in offer_with().design.nodes if nodes.role == "compute")
-    needed = nodes.count * max(nodes.cores, 16 * nodes.sockets)
-    hosts = [HOSTS | {"count": host_share, "cores": needed, "sockets": 1, "cpu": None}]
+    needed = 3 * 17  # Two hosts run the VMs, and a third is the failover reserve.
+    hosts = [HOSTS | {"count": 3 * host_share, "cores": 17, "sockets": 1, "cpu": None}]
     offer = offer_with(hosts=hosts, licensed_cores=licensed_share * needed, renewal_net=9000, **costs)
     assert lines(offer)[CONTRACT] == 4 * 9000 - reduced_years * 4500
     notes = " ".join(str(note) for note in offer.costs.assumptions)

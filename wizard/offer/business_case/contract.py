@@ -2,19 +2,18 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterator
 from decimal import Decimal
-from typing import Any, Final, NamedTuple
+from typing import Final, NamedTuple
 
 from wizard.model.labels.names import abbreviate_names
-from wizard.model.parts.servers import ASSUMED_SOCKETS, Server
-from wizard.model.results.current_clusters import CurrentCluster, plan_changes
-from wizard.model.results.design import Design
+from wizard.model.results.current_clusters import plan_changes
 from wizard.model.sales.running_costs import Payment
 from wizard.model.values.money import round_to_whole
 from wizard.model.values.text import Text
 from wizard.model.values.units import MONTHS_PER_YEAR, ceil_div
 from wizard.offer.business_case.inputs import CaseInputs, describe_yearly, month_date
+from wizard.offer.business_case.needed_cores import billed_cores, needed_cores, running_vcpus
 from wizard.offer.business_case.schedule import RowPlan, yearly
 from wizard.offer.currency import in_offer_currency
 
@@ -56,10 +55,20 @@ def contract_lines(inputs: CaseInputs) -> Iterator[RowPlan]:
     if surplus is not None:
         staying.append(_deduct_surplus(inputs, surplus))
     yield RowPlan("renewal", title, staying, [forced], _describe_renewal(inputs, surplus))
-    if share := inputs.value("dropped_share"):
-        note = Text("{share:exact} % of the cores; staying could give these up too", share=100 * share)
-        dropped = yearly("renewal * dropped_share", _AFTER_CONTRACT)
-        yield RowPlan("unreplaced", Text("Contract for what is given up"), moving=[dropped], note=note)
+    if inputs.value("dropped_share"):
+        yield _unreplaced_line(inputs, surplus)
+
+
+def _unreplaced_line(inputs: CaseInputs, surplus: _Surplus | None) -> RowPlan:
+    """Return what staying pays for the clusters that the offer gives up. Moving bears it too, as it is no saving."""
+    share = inputs.value("dropped_share")
+    note = Text("{share:exact} % of the cores; staying could give these up too", share=100 * share)
+    payments = [yearly("renewal * dropped_share", _AFTER_CONTRACT)]
+    if surplus is not None:
+        payments.append(yearly("-renewal * dropped_share * surplus_share / (1 - old_share)", surplus.first_formula))
+        text = Text("{share:exact} % of the renewal after the deduction for fewer cores; staying could save this too")
+        note = text.filled(share=round(100 * Decimal(share) / (1 - inputs.value("old_share")), 2))
+    return RowPlan("unreplaced", Text("Contract for what is given up"), moving=payments, note=note)
 
 
 def is_renewal_guessed(inputs: CaseInputs) -> bool:
@@ -69,19 +78,21 @@ def is_renewal_guessed(inputs: CaseInputs) -> bool:
 
 
 def _find_surplus(inputs: CaseInputs) -> _Surplus | None:
-    """Return the licensed cores that the compared VMs would not need on VMware either, within the period."""
+    """Return the licensed cores that the VMs would not need on VMware either, within the period.
+
+    The result must not depend on the offered design, or a larger design would make staying look more expensive.
+    """
     licensed = inputs.whole("cores")
-    design = inputs.offer.design
-    if not (licensed and design.has_nodes):
+    if not licensed:
         return None
-    compared_share = 1 - inputs.value("old_share") - inputs.value("dropped_share")
+    compared_share = 1 - inputs.value("old_share")
     compared = round_to_whole(Decimal(licensed * compared_share))
-    today = round_to_whole(Decimal(_billed_cores(inputs.hosts, inputs.defaults) * compared_share))
+    today = round_to_whole(Decimal(billed_cores(inputs.hosts, inputs.defaults) * compared_share))
     # With a price of 0, staying keeps today's hosts and so their cores.
     keeps_hosts = inputs.costs.refresh_net == 0 and not inputs.purchases
-    needed = today if keeps_hosts else _offered_cores(design, inputs.defaults)
+    needed = today if keeps_hosts else needed_cores(inputs.offer.project, inputs.clusters, inputs.defaults)
     # Cores that today's hosts have can be given up only with these hosts.
-    waits_for_refresh = not design.keeps_servers and (not today or compared <= today)
+    waits_for_refresh = not today or compared <= today
     wait_months = inputs.whole("contract_months")
     if waits_for_refresh:
         wait_months = max(wait_months, inputs.whole("refresh_month"))
@@ -95,8 +106,8 @@ def _deduct_surplus(inputs: CaseInputs, surplus: _Surplus) -> Payment:
     """Take the surplus off staying, since fewer cores are no merit of the platform. The notes state the assumption."""
     inputs.set_share("surplus_share", surplus.licensed - surplus.needed, inputs.whole("cores"))
     text = Text(
-        "On VMware too, {needed} of the {n:licensed core|licensed cores} would be sufficient, so we assume that the "
-        "renewal falls in proportion."
+        "On VMware too, {needed} of the {n:licensed core|licensed cores} would be sufficient for your VMs, "
+        "including reserves, so we assume that the renewal falls in proportion."
     )
     inputs.notes.append(text.filled(n=surplus.licensed, needed=surplus.needed))
     return yearly("-renewal * surplus_share", surplus.first_formula)
@@ -147,7 +158,7 @@ def _set_shares(inputs: CaseInputs) -> None:
     staying = 0
     dropped = 0
     for cluster in inputs.clusters:
-        size = cluster.cores if inputs.hosts else _running_vcpus(cluster)
+        size = cluster.cores if inputs.hosts else running_vcpus(cluster)
         total += size
         if cluster.target == "exclude" or not design.has_nodes:
             staying += size
@@ -167,7 +178,7 @@ def _set_shares(inputs: CaseInputs) -> None:
 def _estimate_vmware_price(inputs: CaseInputs) -> None:
     """Price today's licensed cores, unless the renewal is quoted or today's contract costs more."""
     costs = inputs.costs
-    cores = costs.licensed_cores or _billed_cores(inputs.hosts, inputs.defaults)
+    cores = costs.licensed_cores or billed_cores(inputs.hosts, inputs.defaults)
     if not cores:
         return
     inputs.set("cores", costs.licensed_cores, cores)
@@ -180,23 +191,3 @@ def _estimate_vmware_price(inputs: CaseInputs) -> None:
         inputs.set("renewal", None, Decimal(per_core * cores))
         text = Text("We estimate VMware from reported prices: {n:core|cores} at {price} {currency} a year.")
         inputs.notes.append(text.filled(price=per_core, currency=inputs.offer.currency, n=cores))
-
-
-def _billed_cores(hosts: Iterable[Server], defaults: Mapping[str, Any]) -> int:
-    least: int = defaults["min_cores_per_cpu"]
-    return sum(host.count * max(host.cores, (host.sockets or ASSUMED_SOCKETS) * least) for host in hosts)
-
-
-def _offered_cores(design: Design, defaults: Mapping[str, Any]) -> int:
-    """Return the cores that VMware would bill for the design's nodes."""
-    least: int = defaults["min_cores_per_cpu"]
-    return sum(
-        cluster.count * nodes.count * max(nodes.cores, nodes.sockets * least)
-        for cluster in design.clusters
-        for nodes in cluster.nodes
-        if nodes.role == "compute"
-    )
-
-
-def _running_vcpus(cluster: CurrentCluster) -> int:
-    return cluster.count * sum(group.count * group.vcpus for group in cluster.groups if not group.disks_only)
