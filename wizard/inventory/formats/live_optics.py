@@ -7,7 +7,8 @@ from dataclasses import replace
 from wizard.inventory.reading.guests import MachineTable
 from wizard.inventory.reading.hosts import VIRTUAL_MODEL
 from wizard.inventory.reading.known_exports import ToolProfile, build_tool_format
-from wizard.inventory.reading.merging import ImportAudit, join_first
+from wizard.inventory.reading.merging import ImportAudit
+from wizard.model.values.name_lists import join_first
 from wizard.model.values.text import Text
 
 _KEY_COLUMNS = {"name": ("VM Name", "Guest VM Name"), "identity": ("MOB ID",)}

@@ -25,7 +25,6 @@ from wizard.inventory.reading.merging import (
     ImportAudit,
     InventoryPart,
     hashed_key,
-    join_first,
 )
 from wizard.inventory.reading.subscriptions import read_subscription
 from wizard.inventory.reading.utilisation import SNAPSHOT
@@ -33,6 +32,7 @@ from wizard.model.imported.cluster_report import Cluster, Node, Status, Store
 from wizard.model.imported.inventory import SourceFile
 from wizard.model.parts.servers import Server
 from wizard.model.values.faults import FileFault
+from wizard.model.values.name_lists import join_first
 from wizard.model.values.numerals import parse_quantities
 from wizard.model.values.text import Text
 from wizard.model.values.units import GIB

@@ -9,9 +9,10 @@ from typing import Final
 
 from wizard.inventory.reading.datastores import DatastoreKind, ImportedDatastore
 from wizard.inventory.reading.guests import host_lookup_name, location_name
-from wizard.inventory.reading.merging import AuditLevel, ImportAudit, join_first
+from wizard.inventory.reading.merging import AuditLevel, ImportAudit
 from wizard.model.inputs.stored_inventory import Location
 from wizard.model.parts.servers import ArrayAccess
+from wizard.model.values.name_lists import join_first
 from wizard.model.values.text import Text
 from wizard.model.values.units import GIB, MIB, TIB
 from wizard.tables.columns.byte_sizes import MAX_BYTES, bytes_per_unit

@@ -38,7 +38,7 @@ from wizard.inventory.reading.guests import (
     note_vm_count,
 )
 from wizard.inventory.reading.host_lists import detect_host_columns, read_host_list
-from wizard.inventory.reading.merging import ImportAudit, ImportedGuest, InventoryPart, join_first
+from wizard.inventory.reading.merging import ImportAudit, ImportedGuest, InventoryPart
 from wizard.inventory.reading.sheet_kinds import SortedLists, sort_lists
 from wizard.inventory.reading.utilisation import Measurement, names_vmware, note_load_columns
 from wizard.model.imported.column_meanings import (
@@ -54,6 +54,7 @@ from wizard.model.imported.column_meanings import (
 from wizard.model.imported.inventory import SourceFile
 from wizard.model.imported.list_marks import MAX_LIST_ROWS
 from wizard.model.values.faults import FileFault
+from wizard.model.values.name_lists import join_first
 from wizard.model.values.progress import map_with_progress, progress_stage
 from wizard.model.values.text import Text
 from wizard.tables.columns.byte_sizes import has_several_figures

@@ -30,6 +30,7 @@ from wizard.model.imported.list_marks import FoundMark
 from wizard.model.imported.measured import Sample, sum_samples
 from wizard.model.inputs.project import Existing
 from wizard.model.inputs.stored_inventory import SourceDatastore
+from wizard.model.values.name_lists import join_first
 from wizard.model.values.text import ENGLISH, Language, Text
 from wizard.tables.columns.cells import FieldSheet, format_row_numbers
 from wizard.tables.columns.rows import RunningTotals
@@ -149,12 +150,6 @@ class InventoryPart:
 def hashed_key(*parts: str) -> str:
     """Return a unique but opaque identifier, since the parts may be addresses and names."""
     return hashlib.sha256("\0".join(parts).encode(errors="surrogatepass")).hexdigest()[:20]
-
-
-def join_first(names: Sequence[str], limit: int = 8) -> str:
-    """Join the first few names for a note or question."""
-    shown = ", ".join(name[:60] for name in names[:limit])
-    return shown if len(names) <= limit else f"{shown} … (+{len(names) - limit})"
 
 
 def merge_parts(parts: Sequence[InventoryPart], language: Language = ENGLISH) -> Inventory:

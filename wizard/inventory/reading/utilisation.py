@@ -12,11 +12,12 @@ from typing import Final, NamedTuple
 from wizard.inventory.reading.columns.detected_columns import IOPS_FIELDS, IOPS_PARTS, ColumnDetection
 from wizard.inventory.reading.columns.load_columns import column_statistic, iops_part_columns
 from wizard.inventory.reading.columns.traffic_columns import lacks_rate_unit
-from wizard.inventory.reading.merging import ImportAudit, InventoryPart, join_first
+from wizard.inventory.reading.merging import ImportAudit, InventoryPart
 from wizard.model.imported.measured import round_up_hundredths
 from wizard.model.inputs.workload import MAX_NETWORK_MBPS
 from wizard.model.parts.servers import Statistic
 from wizard.model.values.data_rates import MBPS_PER_UNIT, split_rate_unit
+from wizard.model.values.name_lists import join_first
 from wizard.model.values.numerals import parse_numbers, parse_quantities
 from wizard.model.values.text import Text
 from wizard.tables.columns.byte_sizes import is_unknown

@@ -13,8 +13,9 @@ from wizard.inventory.reading.columns.detected_columns import FIELD_LABELS, RECL
 from wizard.inventory.reading.disk_sheets import PER_DISK_FIELDS, sum_rows_by_vm
 from wizard.inventory.reading.doubts.unread_columns import is_about_equal, note_unread_columns, unread_number_columns
 from wizard.inventory.reading.guests import MachineRow, MachineTable, parse_rows, size_parsers
-from wizard.inventory.reading.merging import ImportAudit, join_first
+from wizard.inventory.reading.merging import ImportAudit
 from wizard.inventory.reading.utilisation import Measurement, note_load_columns
+from wizard.model.values.name_lists import join_first
 from wizard.model.values.text import Text
 from wizard.tables.columns.headings import GUEST_HEADINGS
 from wizard.tables.columns.numbers import Number

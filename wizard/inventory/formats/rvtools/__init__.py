@@ -43,7 +43,6 @@ from wizard.inventory.reading.merging import (
     ImportedGuest,
     InventoryPart,
     hashed_key,
-    join_first,
 )
 from wizard.inventory.reading.utilisation import (
     SNAPSHOT,
@@ -56,6 +55,7 @@ from wizard.inventory.reading.utilisation import (
 )
 from wizard.model.imported.inventory import Guest, SourceFile
 from wizard.model.values.faults import FileFault
+from wizard.model.values.name_lists import join_first
 from wizard.model.values.progress import iter_with_progress, progress_stage
 from wizard.model.values.text import Text
 from wizard.tables.columns.cells import FieldSheet, normalise_heading

@@ -8,8 +8,9 @@ from typing import Final
 
 from wizard.inventory.formats.rvtools.rows import VmRecord
 from wizard.inventory.reading.guests import sanitise_name
-from wizard.inventory.reading.merging import ImportAudit, join_first
+from wizard.inventory.reading.merging import ImportAudit
 from wizard.model.inputs.stored_inventory import MAX_RULES_PER_VM, RuleKind, VmRule
+from wizard.model.values.name_lists import join_first
 from wizard.model.values.text import Text
 from wizard.tables.columns.cells import FieldSheet
 

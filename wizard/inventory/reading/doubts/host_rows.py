@@ -10,8 +10,9 @@ from typing import Final
 
 from wizard.inventory.reading.columns.detected_columns import ColumnDetection
 from wizard.inventory.reading.guests import MachineTable
-from wizard.inventory.reading.merging import ImportAudit, join_first
+from wizard.inventory.reading.merging import ImportAudit
 from wizard.model.imported.column_meanings import Choice, Question
+from wizard.model.values.name_lists import join_first
 from wizard.model.values.text import Text
 from wizard.tables.columns.cells import normalise_heading
 from wizard.tables.columns.headings import CELL_KEYWORDS, SHEET_KEYWORDS, heading_words

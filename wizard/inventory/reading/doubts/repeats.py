@@ -17,8 +17,9 @@ from wizard.inventory.reading.columns.detected_columns import (
 )
 from wizard.inventory.reading.columns.overrides import sheet_answer
 from wizard.inventory.reading.guests import DISK_LABEL, MachineRow, MachineTable
-from wizard.inventory.reading.merging import ImportAudit, InventoryPart, join_first
+from wizard.inventory.reading.merging import ImportAudit, InventoryPart
 from wizard.model.imported.column_meanings import IGNORED_SHEET, VM_SHEET, Choice, Question, TableInterpretation
+from wizard.model.values.name_lists import join_first
 from wizard.model.values.text import Text
 from wizard.tables.columns.cells import normalise_heading
 from wizard.tables.columns.headings import CELL_KEYWORDS, normalise_all

@@ -9,7 +9,7 @@ from typing import Final
 from wizard.inventory.reading.columns.detected_columns import ColumnDetection
 from wizard.inventory.reading.columns.overrides import sheet_answer
 from wizard.inventory.reading.guests import MachineTable, describe_readings
-from wizard.inventory.reading.merging import ImportAudit, join_first
+from wizard.inventory.reading.merging import ImportAudit
 from wizard.model.imported.column_meanings import (
     IGNORED_COLUMN,
     IGNORED_SHEET,
@@ -20,6 +20,7 @@ from wizard.model.imported.column_meanings import (
     ColumnCertainty,
     Question,
 )
+from wizard.model.values.name_lists import join_first
 from wizard.model.values.text import Text
 from wizard.tables.columns.cells import map_distinct, normalise_heading, parse_bool
 from wizard.tables.columns.headings import (

@@ -11,9 +11,10 @@ from wizard.inventory.reading.columns.detected_columns import MARKED_FIELDS, SIZ
 from wizard.inventory.reading.columns.disk_columns import is_system_disk, sample_sizes
 from wizard.inventory.reading.columns.os_columns import unread_windows_columns
 from wizard.inventory.reading.guests import MachineRow, describe_totals
-from wizard.inventory.reading.merging import ImportAudit, join_first
+from wizard.inventory.reading.merging import ImportAudit
 from wizard.model.imported.column_meanings import HEADING_SEPARATOR, IGNORED_COLUMN, Choice, Question
 from wizard.model.imported.guest_software import is_windows_server
+from wizard.model.values.name_lists import join_first
 from wizard.model.values.text import Text
 from wizard.tables.columns.byte_sizes import SizeParser, infer_unit, unitless_numbers
 from wizard.tables.columns.cells import normalise_heading
