@@ -84,6 +84,8 @@ Socket(s):              1
 cores: 2
 memory: 4096
 scsi0: vms:vm-10{number}-disk-0,size=32G
+
+# pct list
 """
 _NODE = """- id: node/pve{0}
   level: s

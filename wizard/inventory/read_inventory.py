@@ -23,6 +23,7 @@ from wizard.inventory.reading.merging import AuditNote, InventoryPart
 from wizard.inventory.reading.platform import detect_hypervisor
 from wizard.inventory.reading.unknown_files import explain_unknown_file
 from wizard.inventory.reading.utilisation import describe_load
+from wizard.model.imported.cluster_report import Cluster
 from wizard.model.imported.column_meanings import IGNORED_SHEET, OpenQuestions, TableInterpretation
 from wizard.model.imported.inventory import Inventory
 from wizard.model.values.faults import FileFault, describe_os_error
@@ -91,8 +92,22 @@ def _parse_sources(sources: Sequence[ImportSource], overrides: Mapping[str, str]
     tables += (table for part in parts for table in part.tables)
     check_overrides(overrides, sources, tables)
     require_answers(", ".join(blocked or (source.name for source in kept))[:120], tables)
+    for part in parts:
+        _require_result(part)
     notes = (AuditNote("info", Text("left out as you specified: {names}", names=name), name) for name in ignored)
     return [replace(parts[0], notes=(*notes, *parts[0].notes)), *parts[1:]]
+
+
+def _require_result(part: InventoryPart) -> None:
+    """Refuse a file that adds nothing to the inventory, citing the notes that say why."""
+    has_vms = any(imported.excluded is None for imported in part.guests)
+    if has_vms or part.hosts or part.datastores or part.contract or part.has_summary or part.cluster != Cluster():
+        return
+    if part.guests:
+        reason = Text("lists only templates or other VMs that are not migrated: export all VMs")
+    else:
+        reason = Text("contains no VMs or hosts: check that the export is complete")
+    raise FileFault(part.file.name, [reason, *(note.text for note in part.notes if note.level != "info" or note.mark)])
 
 
 def _parse_source(source: ImportSource) -> InventoryPart:
@@ -155,10 +170,12 @@ def _open_text(path: Path) -> ImportSource:
 
 
 def _open_workbook(path: Path, overrides: Mapping[str, str]) -> ImportSource:
-    """Read the sheets that a format knows by name, or all sheets if those do not identify the format."""
+    """Read the sheets that a format knows by name first, so that it can spare those that it never needs."""
     plan = _plan_reading(path, overrides)
     source = tables.read_workbook(path, _known_sheet_names() - plan.unused_sheets, plan.unused_columns)
-    if detect_format(source, FormatMatch.YES).format is not None:
+    source_format = detect_format(source, FormatMatch.YES).format
+    if source_format is not None:
+        source = _with_other_sheets(path, source, source_format)
         return replace(source, skipped_headings=plan.skipped_headings)
     if plan.unused_columns or len(source.tables) < len(source.sheets):
         source = tables.read_workbook(path, ANY_SHEET)
@@ -166,6 +183,19 @@ def _open_workbook(path: Path, overrides: Mapping[str, str]) -> ImportSource:
         lists = added_sheets(source.tables).lists
         source = replace(source, tables=lists, sheets=tuple(table.name for table in lists.values()))
     return replace(source, tables=identify_sheets(source.tables))
+
+
+def _with_other_sheets(path: Path, source: ImportSource, source_format: InventoryFormat) -> ImportSource:
+    """Add the sheets whose names the format does not know, because their headings may be those of disks or hosts."""
+    names = frozenset(map(tables.normalise_sheet_name, source.unloaded_sheets)) - source_format.unused_sheets(source)
+    # No spreadsheet allows other names, and the reader's command line could not carry them.
+    names = frozenset(name for name in names if name.isprintable() and ":" not in name)
+    if not names:
+        return source
+    others = tables.read_workbook(path, names)
+    unloaded = tuple(name for name in source.unloaded_sheets if name in others.unloaded_sheets)
+    all_tables = source.tables | identify_sheets(others.tables, taken=source.tables)
+    return replace(source, tables=all_tables, unloaded_sheets=unloaded)
 
 
 class _ReadingPlan(NamedTuple):
@@ -222,7 +252,7 @@ def _open_folder(path: Path, overrides: Mapping[str, str]) -> list[ImportSource]
         return sources
     unrecognised = ", ".join(source.name for source in sources if source not in recognised)
     note = Text("files in the folder that are not inventories were skipped: {names}", names=unrecognised[:200])
-    return [replace(recognised[0], notes=(note,)), *recognised[1:]]
+    return [replace(recognised[0], notes=(*recognised[0].notes, note)), *recognised[1:]]
 
 
 def _open_csv(path: Path) -> tuple[str, RawTable]:

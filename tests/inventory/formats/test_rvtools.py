@@ -393,10 +393,8 @@ def test_nutanix_vinfo_sheet_is_not_mistaken_for_rvtools(tmp_path: Path) -> None
 def test_empty_and_header_only_sheets_do_not_crash(tmp_path: Path) -> None:
     with pytest.raises(FileFault, match="the vInfo sheet has no heading"):
         import_workbook(tmp_path, {"vInfo": []})
-    inventory = import_workbook(tmp_path, {"vInfo": [books.VINFO_HEADER], "vHost": [["Host", "# CPU"]], "vDisk": []})
-    assert (inventory.totals.guests, inventory.totals.vcpus, inventory.hosts.count) == (0, 0, 0)
-    assert inventory.hosts.sockets is None
-    assert audit_contains(inventory, "headings but no VMs")
+    with pytest.raises(FileFault, match="headings but no VMs"):
+        import_workbook(tmp_path, {"vInfo": [books.VINFO_HEADER], "vHost": [["Host", "# CPU"]], "vDisk": []})
 
 
 def test_that_the_name_of_a_file_does_not_matter(tmp_path: Path) -> None:

@@ -350,7 +350,7 @@ def _write_pvereport(folder: Path, estate: Estate) -> Path:
         lines += ["", f"# cat /etc/pve/qemu-server/{100 + vm.number}.conf", f"memory: {vm.memory * 1024}"]
         lines += [f"sockets: {vm.sockets}", f"cores: {vm.cores}", f"ostype: {'win11' if vm.os == WINDOWS else 'l26'}"]
         lines += [f"scsi{number}: vms:disk-{number},size={disk.size}G" for number, disk in enumerate(vm.disks)]
-    return _write_text(folder / "export.txt", "\n".join(lines) + "\n")
+    return _write_text(folder / "export.txt", "\n".join(lines) + "\n\n# pct list\n")
 
 
 _OTHER_WRITERS: Mapping[str, Callable[[Path, Estate], Path]] = {

@@ -145,11 +145,11 @@ def test_delimiter_detection_ignores_quoted_text(text: str, wanted: str) -> None
 
 
 def test_that_quoted_line_breaks_stay_in_their_cell() -> None:
-    records, note = parse_csv(b'VM,Hosts\r\na,"one,\r\ntwo"\r\nb,c\r\n')
+    records, notes = parse_csv(b'VM,Hosts\r\na,"one,\r\ntwo"\r\nb,c\r\n')
     assert list(records) == [(1, ["VM", "Hosts"]), (2, ["a", "one,\r\ntwo"]), (3, ["b", "c"])]
-    assert note is None
+    assert not notes
 
 
 def test_unclosed_quote_is_reported() -> None:
-    _, note = parse_csv(b'VM,CPUs\na,1\n"b,2\nc,3\n')
+    _, (note,) = parse_csv(b'VM,CPUs\na,1\n"b,2\nc,3\n')
     assert "unmatched quotation marks" in str(note)

@@ -150,7 +150,8 @@ def test_that_empty_formatted_cells_do_not_count(tmp_path: Path) -> None:
     empty = b'<row r="1048576"><c r="XFD1048576" s="3"/><c r="A1048576" s="3"></c></row>'
     rows = b'<row r="1"><c r="A1" t="inlineStr"><is><t>VM</t></is></c></row>' + empty
     path = books.write_raw_workbook(tmp_path / "formatted.xlsx", books.sheet_xml(rows))
-    assert read.import_files([path]).totals.guests == 0
+    with pytest.raises(FileFault, match="headings but no VMs"):
+        read.import_files([path])
 
 
 @pytest.mark.slow

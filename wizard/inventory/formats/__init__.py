@@ -7,7 +7,7 @@ file dialog, and listed in the error for an unreadable file.
 from __future__ import annotations
 
 import pkgutil
-from collections.abc import Mapping
+from collections.abc import Container, Mapping
 from importlib import import_module
 from typing import NamedTuple
 
@@ -49,13 +49,14 @@ def detect_csv_sheet(name: str, headings: tuple[str, ...]) -> str | None:
     return next((sheet for candidate in all_formats() if (sheet := candidate.csv_sheet(name, headings))), None)
 
 
-def identify_sheets(tables: Mapping[str, RawTable]) -> dict[str, RawTable]:
-    """Trim each table to its header row and key it by the sheet name that its headings indicate."""
+def identify_sheets(tables: Mapping[str, RawTable], taken: Container[str] = ()) -> dict[str, RawTable]:
+    """Trim each table to its header row and key it by the sheet name that its headings indicate, unless ``taken``."""
     named: dict[str, RawTable] = {}
     for name, table in tables.items():
         trimmed = locate_header(table)
         sheet = detect_csv_sheet("", trimmed.header)
-        named[sheet if sheet and sheet not in named else name] = trimmed
+        is_free = sheet not in named and sheet not in taken
+        named[sheet if sheet and is_free else name] = trimmed
     return named
 
 

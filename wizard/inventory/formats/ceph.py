@@ -54,9 +54,8 @@ def read_source(source: ImportSource) -> InventoryPart:
     except (ValueError, RecursionError, LookupError, TypeError, AttributeError) as error:
         raise FileFault(source.name, [DAMAGED_JSON]) from error
     notes = tuple(AuditNote("info", text, source.name) for text in summaries)
-    return InventoryPart(
-        SourceFile(name=source.name, format="Ceph"), source.digest, None, 0, 0, (), None, notes, cluster=cluster
-    )
+    file = SourceFile(name=source.name, format="Ceph")
+    return InventoryPart(file, source.digest, None, 0, 0, (), None, notes, cluster=cluster, has_summary=bool(notes))
 
 
 def _parse_cluster(data: Any) -> Cluster:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Iterator
 from dataclasses import replace
 from fractions import Fraction
 from typing import Any
@@ -15,6 +16,7 @@ from wizard.inventory.reading.guests import (
     MachineRow,
     MachineTable,
     note_excluded_rows,
+    note_unknown_power_states,
     sanitise_name,
 )
 from wizard.inventory.reading.hosts import ImportedHost
@@ -39,9 +41,9 @@ from wizard.model.values.units import GIB
 from wizard.tables.columns.byte_sizes import MAX_BYTES, SizeParser
 from wizard.tables.columns.headings import split_unit
 from wizard.tables.columns.numbers import Number, parse_cell_number
-from wizard.tables.files.csvtext import parse_aligned_table
 from wizard.tables.files.json_text import extract_json
-from wizard.tables.files.proxmox_text import REPORT_MARKER, NodeReport, parse_guest_lists, parse_report
+from wizard.tables.files.proxmox_guests import parse_guests
+from wizard.tables.files.proxmox_text import REPORT_MARKER, NodeReport, parse_report
 from wizard.tables.files.tables import ImportSource, RawTable, build_table
 
 _NAME = "Proxmox VE"
@@ -153,10 +155,17 @@ def read_source(source: ImportSource) -> InventoryPart:
     rows = _parse_resources(source)
     guest_rows = [_parse_machine(number, row) for number, row in enumerate(rows, 1) if row.get("vmid") is not None]
     note_excluded_rows(((machine.row, machine.excluded) for machine in guest_rows), "", audit)
+    note_unknown_power_states(((machine.row, machine.texts["power"]) for machine in guest_rows), "", audit)
     _note_unknown_types(rows, audit)
     if any(machine.amounts.get("disk") for machine in guest_rows):
         audit.add("warning", "", _FIRST_DISK_NOTE)
     cluster = _parse_cluster(rows, source.name)
+    if not guest_rows and cluster == Cluster():
+        reason = Text(
+            "none of its entries is a VM, a node or a storage of Proxmox VE: import the output of “{command}”",
+            command="pvesh get /cluster/resources --output-format json",
+        )
+        raise FileFault(source.name, [reason])
     return InventoryPart(
         file=SourceFile(name=source.name, format=_NAME),
         digest=source.digest,
@@ -190,7 +199,8 @@ def _read_tables(profile: ToolProfile, source: ImportSource) -> InventoryPart:
 def _read_report(source: ImportSource) -> InventoryPart:
     """Read a ``pvereport``: the guests of one node, its processor, all nodes' threads and memory, and Ceph."""
     report = parse_report(source.text)
-    table = build_table(source.name, enumerate(parse_guest_lists(source.text, parse_aligned_table), 1))
+    guests = parse_guests(source.text)
+    table = build_table(source.name, enumerate(guests.rows, 1))
     if not table.rows and "\n# qm list" not in source.text:
         raise FileFault(source.name, [Text("the report ends before its list of VMs: save all output of pvereport")])
     part = _read_tables(_CLI_LIST, replace(source, tables={source.name.casefold(): table}))
@@ -198,7 +208,8 @@ def _read_report(source: ImportSource) -> InventoryPart:
     if (subscription := read_subscription(report.node, report.subscription)) is not None:
         cluster = replace(cluster, subscriptions=(subscription,))
     ceph, summaries = read_printed_tables(report.osd_tree, report.ceph_usage)
-    notes = [AuditNote("info", text, source.name) for text in summaries]
+    notes = [AuditNote("warning", text, source.name) for text in (*guests.notes, *_describe_report_faults(report))]
+    notes += (AuditNote("info", text, source.name) for text in summaries)
     if not cluster.nodes:
         text = Text("the report lists no nodes; it has only the VMs of {names}", names=report.node or "–")
         notes.append(AuditNote("warning", text, source.name))
@@ -206,6 +217,21 @@ def _read_report(source: ImportSource) -> InventoryPart:
         notes.append(AuditNote("info", Text("storage other than Ceph is not read: enter the drives"), source.name))
     hosts = tuple(map(_node_to_host, cluster.nodes)) or None
     return replace(part, hosts=hosts, cluster=cluster + ceph, notes=(*part.notes, *notes))
+
+
+def _describe_report_faults(report: NodeReport) -> Iterator[Text]:
+    for command in report.failed_commands:
+        yield Text("“{command}” failed, so its data is missing or incomplete: create the report again", command=command)
+    threads = _int_field(report.cpu, "CPU(s)")
+    listed = next((_int_field(node, "maxcpu") for node in report.nodes if node.get("node") == report.node), None)
+    if threads and listed and threads != listed:
+        yield Text(
+            "the threads of {node} differ between “lscpu” ({threads}) and the cluster’s list of nodes ({listed}): "
+            "check its processors",
+            node=report.node,
+            threads=threads,
+            listed=listed,
+        )
 
 
 def _report_status(report: NodeReport) -> dict[str, Any]:

@@ -6,6 +6,7 @@ from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from dataclasses import replace
 from typing import Final
 
+from wizard.inventory.reading.columns.column_detection import assign_by_heading, assign_units
 from wizard.inventory.reading.columns.detected_columns import DISK_FIELDS, IOPS_FIELDS, ColumnDetection
 from wizard.inventory.reading.columns.overrides import sheet_answer
 from wizard.inventory.reading.doubts.unread_columns import (
@@ -27,7 +28,7 @@ from wizard.model.imported.column_meanings import (
     Question,
 )
 from wizard.model.values.text import Text
-from wizard.tables.columns.headings import SHEET_KEYWORDS, heading_words, split_unit
+from wizard.tables.columns.headings import DISK_SHEET_HEADINGS, SHEET_KEYWORDS, heading_words, split_unit
 from wizard.tables.columns.numbers import Number
 
 _SumsByVm = dict[str, dict[str, Number]]
@@ -59,6 +60,9 @@ def add_disk_sheet(
     """Take the sizes that the VMs lack from a sheet of disks; where both have one, follow the user's answer or ask."""
     sheet = columns.table.name
     answer = sheet_answer(overrides, columns.table.name)
+    if names_disks(columns) and not columns.questions:
+        assign_by_heading(columns, DISK_SHEET_HEADINGS)
+        assign_units(columns)
     candidates = [] if columns.may_have_field("disk") else unread_size_columns(columns)
     if answer and len(candidates) == 1:
         _assign_disk_column(columns, candidates.pop())
@@ -88,6 +92,12 @@ def add_disk_sheet(
     note_unread_columns(
         columns, audit, candidates if "disk" in known else ask_about_unread_columns(columns, known, audit)
     )
+
+
+def names_disks(columns: ColumnDetection) -> bool:
+    """Whether the title or the headings of a sheet say that its sizes are those of disks."""
+    words = heading_words(" ".join((columns.table.name, *columns.table.header)))
+    return bool(columns.columns_for("disk") or words & SHEET_KEYWORDS["disks"])
 
 
 def _assign_disk_column(columns: ColumnDetection, column: int) -> None:
@@ -134,8 +144,6 @@ def _ask_if_sizes_differ(
     if not larger and 2 * len(differing) <= len(pairs):
         return False
     sheet = columns.table.name
-    words = heading_words(" ".join((sheet, *columns.table.header)))
-    names_disks = columns.columns_for("disk") or words & SHEET_KEYWORDS["disks"]
     choices = (
         Choice(sheet, Text("Further disks: add them"), EXTRA_DISK_SHEET),
         Choice(sheet, Text("All disks of these VMs"), DISK_SHEET),
@@ -143,7 +151,7 @@ def _ask_if_sizes_differ(
     )
     text = Text("“{sheet}” has other sizes than the list of VMs: what does it list?", sheet=sheet)
     # Disks that are larger than their VM cannot be part of its size.
-    is_blocking = bool(names_disks) and 2 * larger > len(pairs)
+    is_blocking = names_disks(columns) and 2 * larger > len(pairs)
     columns.questions.append(Question(EXTRA_DISK_SHEET, text, choices, is_blocking))
     text = Text("VMs with another size here than in the list of VMs, which is used: {count}", count=len(differing))
     audit.add("warning", sheet, text)

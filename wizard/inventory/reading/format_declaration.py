@@ -53,6 +53,6 @@ class InventoryFormat:
     csv_sheet: Callable[[str, tuple[str, ...]], str | None] = _no_csv_sheet
     """For exports made of several CSV files: the sheet that a file represents, given its name and headings."""
     unused_sheets: Callable[[ImportSource], frozenset[str]] = _no_unused_sheets
-    """Those of ``sheets`` that need not be loaded, given a preview of the workbook."""
+    """The sheets that need not be loaded, given a part of the workbook. All others may list disks or hosts."""
     best_match: FormatMatch = FormatMatch.YES
     """The highest rating that ``match`` gives."""

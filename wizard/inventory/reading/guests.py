@@ -32,6 +32,7 @@ from wizard.inventory.reading.utilisation import SNAPSHOT, UNSPECIFIED, Measurem
 from wizard.model.imported.column_meanings import Question, SumCompared, cell_as_text
 from wizard.model.imported.list_marks import MAX_CELL_LENGTH, MAX_LIST_ROWS, FoundMark
 from wizard.model.inputs.stored_inventory import MarkedField
+from wizard.model.values.name_lists import join_first
 from wizard.model.values.progress import iter_with_progress
 from wizard.model.values.text import Text
 from wizard.model.values.units import MIB
@@ -141,6 +142,15 @@ def note_vm_count(table: RawTable, count: int, audit: ImportAudit, *, is_confirm
 def parse_power_state(cell: Cell) -> PowerState | None:
     """Parse a cell as on, off or suspended."""
     return POWER_STATES.get(normalise_heading(str(cell)))  # type: ignore[return-value]
+
+
+def note_unknown_power_states(states: Iterable[tuple[int, str]], sheet: str, audit: ImportAudit) -> None:
+    """Name the power states that are filled in but not understood, given each with its row."""
+    unknown = {row: state for row, state in states if parse_power_state(state) is None and not is_blank(state)}
+    if unknown:
+        names = join_first(list(dict.fromkeys(map(sanitise_name, unknown.values()))))
+        text = Text("VMs with an unknown power state, sized as running: {count} ({states})")
+        audit.add("warning", sheet, text.filled(count=len(unknown), states=names), unknown)
 
 
 @dataclass(slots=True)

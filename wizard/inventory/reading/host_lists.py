@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import replace
 
-from wizard.inventory.reading.columns.column_detection import assign_by_heading, assign_units
+from wizard.inventory.reading.columns.column_detection import assign_by_heading, assign_units, has_keyword
 from wizard.inventory.reading.columns.detected_columns import PERCENT_FIELDS, ColumnDetection
 from wizard.inventory.reading.columns.load_columns import assign_load_columns
 from wizard.inventory.reading.columns.overrides import apply_overrides
@@ -26,7 +26,7 @@ from wizard.model.imported.column_meanings import IGNORED_COLUMN, REASON_CELLS, 
 from wizard.model.parts.servers import HostLoad
 from wizard.model.values.text import Text
 from wizard.model.values.units import ceil_div
-from wizard.tables.columns.headings import HOST_HEADINGS
+from wizard.tables.columns.headings import HOST_HEADINGS, split_unit
 from wizard.tables.files.tables import RawTable
 
 _MAX_USUAL_SOCKETS = 4
@@ -44,6 +44,7 @@ def detect_host_columns(table: RawTable, overrides: Mapping[str, str]) -> Column
     )
     assign_load_columns(columns, PERCENT_FIELDS)
     assign_by_heading(columns, HOST_HEADINGS)
+    _assign_memory_by_keyword(columns)
     free_texts = [column for column in columns.free_columns() if columns.accepts_field("name", column)]
     if free_texts and not columns.columns_for("name"):
         columns.assign(free_texts[0], "name", REASON_CELLS, ColumnCertainty.LIKELY)
@@ -57,6 +58,20 @@ def detect_host_columns(table: RawTable, overrides: Mapping[str, str]) -> Column
             columns.assignments[column] = replace(meaning, unit="GB")
     assign_units(columns)
     return columns
+
+
+def _assign_memory_by_keyword(columns: ColumnDetection) -> None:
+    """Find the memory under a heading such as “Installed RAM (GB)”, if only one column can be meant."""
+    if columns.columns_for("memory"):
+        return
+    candidates = [
+        column
+        for column in columns.free_columns()
+        if has_keyword(columns.heading(column), "memory") and columns.has_size_unit(column)
+    ]
+    if len(candidates) == 1:
+        unit = split_unit(columns.heading(candidates[0])).unit
+        columns.assign(candidates[0], "memory", Text("keyword in the heading"), ColumnCertainty.LIKELY, unit)
 
 
 def read_host_list(columns: ColumnDetection, measurement: Measurement, audit: ImportAudit) -> list[ImportedHost]:

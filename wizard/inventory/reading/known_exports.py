@@ -14,7 +14,14 @@ from wizard.inventory.reading.columns.overrides import apply_overrides, sheet_an
 from wizard.inventory.reading.columns.traffic_columns import assign_traffic_columns
 from wizard.inventory.reading.format_declaration import FormatMatch, InventoryFormat
 from wizard.inventory.reading.guests import MachineTable
-from wizard.inventory.reading.list_reading import ListOrigin, find_lists, note_further_vms, read_lists
+from wizard.inventory.reading.list_reading import (
+    ListOrigin,
+    find_disk_and_host_sheets,
+    find_lists,
+    note_further_hosts,
+    note_further_vms,
+    read_lists,
+)
 from wizard.inventory.reading.merging import ImportAudit, InventoryPart
 from wizard.inventory.reading.tool_sheets import ToolSheets
 from wizard.inventory.reading.utilisation import SNAPSHOT, find_measurement
@@ -28,6 +35,7 @@ from wizard.model.values.units import MIB, TIB
 from wizard.tables.columns.byte_sizes import bytes_per_unit
 from wizard.tables.columns.cells import normalise_heading
 from wizard.tables.columns.headings import heading_variants, match_headings, normalise_all, split_unit
+from wizard.tables.columns.rows import locate_header
 from wizard.tables.files.tables import ANY_SHEET, ImportSource, RawTable
 
 _PORT_SIGNATURE = ("PNIC Name",)
@@ -231,8 +239,12 @@ def read_export(tool: ToolProfile, source: ImportSource) -> InventoryPart:
     lists = lists if tool.is_scripted else _distinct_lists(tool, lists)
     sheets = _find_other_sheets(tool, source, lists)
     own = sheets.names()
-    others = [table for table in source.tables.values() if table.name not in own | matching]
+    others = [locate_header(table) for table in source.tables.values() if table.name not in own | matching]
     added = [table for table in others if tool.is_scripted or sheet_answer(overrides, table.name)]
+    others = [table for table in others if table not in added]
+    found = find_disk_and_host_sheets(others, source, lists)
+    # A tool may describe its hosts on several sheets, so further ones are read only in place of its own.
+    further_lists = [*find_lists(added, source), *found.disks, *([] if sheets.hosts else found.hosts)]
     file = SourceFile(name=source.name, format=tool.name, hypervisor=tool.hypervisor)
     measurement = SNAPSHOT if tool.is_snapshot else find_measurement(source.tables.values())
     audit = ImportAudit(source.name)
@@ -241,12 +253,14 @@ def read_export(tool: ToolProfile, source: ImportSource) -> InventoryPart:
         audit.add("info", "", text.filled(tool=tool.name))
     details = [VmDetails(columns, measurement, audit) for columns in sheets.vm_details]
     origin = ListOrigin(file, measurement, partial(_adjust_rows, tool, details), own)
-    part = read_lists(source, [*lists, *find_lists(added, source)], origin)
+    part = read_lists(source, [*lists, *further_lists], origin)
     for other in details:
         other.note_unowned_storage(audit)
     names = {imported.guest.name.casefold() for imported in part.guests}
-    note_further_vms([table for table in others if table not in added], source, names, audit)
+    note_further_vms(others, source, names, audit)
     hosts = sheets.read_hosts(measurement, audit)
+    if hosts is not None:
+        note_further_hosts(found.hosts, hosts, audit)
     all_hosts = part.hosts if hosts is None else (*hosts, *(part.hosts or ()))
     datastores = sheets.read_datastores(audit)
     tables = (*part.tables, *sheets.summarise_mapped())

@@ -13,7 +13,7 @@ from wizard.inventory.reading.columns.detected_columns import (
     summarise_detection,
 )
 from wizard.inventory.reading.columns.overrides import sheet_answer, treat_as_hand_kept
-from wizard.inventory.reading.disk_sheets import add_disk_sheet
+from wizard.inventory.reading.disk_sheets import add_disk_sheet, names_disks
 from wizard.inventory.reading.doubts.doubtful_rows import read_vm_rows
 from wizard.inventory.reading.doubts.host_rows import VM_ROWS_SUFFIX, ask_about_host_rows, split_off_hosts
 from wizard.inventory.reading.doubts.list_marks import find_marks
@@ -34,10 +34,13 @@ from wizard.inventory.reading.doubts.unread_columns import (
 from wizard.inventory.reading.guest_building import expand_to_guests
 from wizard.inventory.reading.guests import (
     MachineTable,
+    host_lookup_name,
     note_excluded_rows,
+    note_unknown_power_states,
     note_vm_count,
 )
 from wizard.inventory.reading.host_lists import detect_host_columns, read_host_list
+from wizard.inventory.reading.hosts import ImportedHost
 from wizard.inventory.reading.merging import ImportAudit, ImportedGuest, InventoryPart
 from wizard.inventory.reading.sheet_kinds import SortedLists, sort_lists
 from wizard.inventory.reading.utilisation import Measurement, names_vmware, note_load_columns
@@ -142,6 +145,8 @@ def read_lists(source: ImportSource, lists: Sequence[ColumnDetection], origin: L
     tables = (*map(_summarise_sheet, sheets), *map(summarise_detection, (*kinds.disks, *host_lists, *kinds.doubtful)))
     require_answers(source.name, tables)
     _note_other_sheets(source, kinds, origin, audit)
+    for sheet in sheets:
+        _locate_by_hosts(sheet, hosts)
     guests = tuple(_build_guests(sheets, source.digest, audit))
     return InventoryPart(
         file=origin.file,
@@ -162,6 +167,16 @@ def _require_machines(file: str, kinds: SortedLists, sheets: Sequence[MachineTab
     has_names = any(sheet.machines or sheet.columns.questions for sheet in sheets)
     if not has_names and any(sheet.unnamed for sheet in sheets):
         raise FileFault(file, [NO_NAMES])
+
+
+def _locate_by_hosts(sheet: MachineTable, hosts: Sequence[ImportedHost]) -> None:
+    """Put each VM into the cluster of its host if only the list of hosts names clusters."""
+    clusters = {host.lookup_name: host.cluster for host in hosts if host.cluster}
+    if not clusters or sheet.columns.columns_for("cluster"):
+        return
+    for machine in sheet.machines:
+        if cluster := clusters.get(host_lookup_name(machine.texts.get("host", ""))):
+            machine.texts.setdefault("cluster", cluster)
 
 
 def _build_guests(sheets: Sequence[MachineTable], digest: str, audit: ImportAudit) -> Iterator[ImportedGuest]:
@@ -246,6 +261,8 @@ def _review_sheet(sheet: MachineTable, audit: ImportAudit) -> None:
     if not columns.table.rows:
         audit.add("warning", sheet.name, Text("the sheet has headings but no VMs"))
     note_excluded_rows(((machine.row, machine.excluded) for machine in sheet.machines), sheet.name, audit)
+    sized = (machine for machine in sheet.machines if machine.excluded is None)
+    note_unknown_power_states(((machine.row, machine.texts.get("power", "")) for machine in sized), sheet.name, audit)
     for meaning in columns.assignments.values():
         if meaning.sure is ColumnCertainty.LIKELY and not columns.skips_remarks(meaning.field):
             audit.add("warning", sheet.name, describe_guess(meaning))
@@ -295,6 +312,28 @@ def _note_other_sheets(source: ImportSource, kinds: SortedLists, origin: ListOri
         fields = {match.field for match in match_headings(table.header, GUEST_HEADINGS) if match}
         if table.rows and table.name in others and fields >= {"vcpus", "memory"}:
             audit.add("warning", table.name, NO_NAMES)
+
+
+def find_disk_and_host_sheets(
+    tables: Iterable[RawTable], source: ImportSource, vm_lists: Sequence[ColumnDetection]
+) -> SortedLists:
+    """Return the lists of disks and of hosts among the tables that are not part of a tool's export."""
+    lists = find_lists(tables, source)
+    if not lists:
+        return SortedLists()
+    overrides = source.column_overrides
+    kinds = sort_lists([*vm_lists, *lists], overrides, ImportAudit(""))
+    disks = [columns for columns in kinds.disks if names_disks(columns) or sheet_answer(overrides, columns.table.name)]
+    return SortedLists(hosts=kinds.hosts, disks=disks)
+
+
+def note_further_hosts(lists: Iterable[ColumnDetection], known: Iterable[ImportedHost], audit: ImportAudit) -> None:
+    """Warn about the lists that are left out although they name other hosts than a tool's own sheet."""
+    names = {host.lookup_name for host in known}
+    for columns in lists:
+        if others := sorted(columns.names_in("name") - names):
+            text = Text("a further list of hosts is left out ({names}): import it on its own to add them")
+            audit.add("warning", columns.table.name, text.filled(names=join_first(others)))
 
 
 def note_further_vms(

@@ -145,6 +145,8 @@ class InventoryPart:
     cluster: Cluster = field(default_factory=Cluster)
     datastores: tuple[ImportedDatastore, ...] = ()
     contract: PlatformContract | None = None
+    has_summary: bool = False
+    """Whether the notes state figures of their own, such as the capacity of Ceph."""
 
 
 def hashed_key(*parts: str) -> str:

@@ -52,6 +52,11 @@ def sort_lists(lists: Sequence[ColumnDetection], overrides: Mapping[str, str], a
     """Sort the lists by kind, adding a question to those that may be of another."""
     result = SortedLists()
     lists = [columns for columns in lists if sheet_answer(overrides, columns.table.name) != IGNORED_SHEET]
+    lists = [
+        columns
+        for columns in lists
+        if sheet_answer(overrides, columns.table.name) or not _lists_snapshots(columns, lists)
+    ]
     for columns in lists:
         answer = sheet_answer(overrides, columns.table.name)
         others = [other for other in lists if other is not columns]
@@ -64,6 +69,24 @@ def sort_lists(lists: Sequence[ColumnDetection], overrides: Mapping[str, str], a
         else:
             _choose_kind(columns, others, result, audit).append(columns)
     return result
+
+
+def _has_snapshot_heading(columns: ColumnDetection) -> bool:
+    return not SHEET_KEYWORDS["snapshot_headings"].isdisjoint(map(normalise_heading, columns.table.header))
+
+
+def _lists_snapshots(columns: ColumnDetection, lists: Sequence[ColumnDetection]) -> bool:
+    """Whether the rows are snapshots of the VMs in another list. They repeat sizes that those VMs once had."""
+    if columns.has_fixed_layout or not _has_snapshot_heading(columns):
+        return False
+    if columns.columns_for("disk") and not columns.may_have_field("memory"):
+        return False  # A list of disks may name their snapshots.
+    names = columns.names_in("name")
+    return any(
+        _count_figures(other) >= max(2, _count_figures(columns)) and names <= other.names_in("name")
+        for other in lists
+        if not _has_snapshot_heading(other)
+    )
 
 
 def _choose_kind(

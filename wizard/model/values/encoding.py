@@ -3,9 +3,13 @@
 from __future__ import annotations
 
 import codecs
+import locale
+import sys
 from dataclasses import dataclass
 
-_ENCODINGS = ("ascii", "utf-8", "utf-16", "utf-16-le", "utf-16-be", "cp1252")
+_OWN_CODE_PAGE = locale.getencoding() if sys.platform == "win32" else "cp1252"
+"""Excel saves CSV files in the code page of its computer."""
+_ENCODINGS = ("ascii", "utf-8", "utf-16", "utf-16-le", "utf-16-be", "cp1252", _OWN_CODE_PAGE)
 """With further code pages to choose from, chardet misreads short lists in Western languages."""
 _BYTE_ORDER_MARK = "\ufeff"
 
@@ -18,13 +22,18 @@ class DecodedText:
     encoding: str
     byte_order_mark: str
 
+    @property
+    def code_page(self) -> str | None:
+        """The name of the assumed code page, such as “Windows-1252”; None if the file is in Unicode."""
+        return None if self.encoding.startswith("utf") else self.encoding.replace("cp", "Windows-")
+
     def encode(self, text: str, errors: str = "replace") -> bytes:
         """Return another text with the encoding and the byte order mark of this file."""
         return (self.byte_order_mark + text).encode(self.encoding, errors)
 
 
 def decode(content: bytes, errors: str = "replace") -> DecodedText:
-    """Decode a file in UTF-8, UTF-16 or Windows-1252.
+    """Decode a file in UTF-8, UTF-16, Windows-1252 or, on Windows, the computer's own code page.
 
     Raises
     ------

@@ -40,6 +40,10 @@ HOST_HEADINGS: Final[Mapping[str, tuple[str, ...]]] = {
     field: normalise_all(words) for field, words in _VOCABULARY["hosts"].items()
 } | {field: GUEST_HEADINGS[field] for field in ("site", "cluster")}
 """Headings of host lists, by field."""
+DISK_SHEET_HEADINGS: Final[Mapping[str, tuple[str, ...]]] = {
+    field: normalise_all(words) for field, words in _VOCABULARY["disk_sheets"].items()
+}
+"""Further headings of a sheet that lists the VMs' disks, by field."""
 SHEET_KEYWORDS: Final[Mapping[str, frozenset[str]]] = {
     kind: frozenset(normalise_all(words)) for kind, words in _VOCABULARY["sheets"].items()
 }

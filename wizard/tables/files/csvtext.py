@@ -5,18 +5,20 @@ from __future__ import annotations
 import csv
 import re
 from collections.abc import Iterator
+from dataclasses import replace
 from typing import Any
 from unicodedata import normalize
 
 from wizard.checkpoint import checkpoint, with_checkpoints
-from wizard.model.values.encoding import decode
+from wizard.model.values.encoding import DecodedText, decode
 from wizard.model.values.faults import FileFault
 from wizard.model.values.progress import report_progress
 from wizard.model.values.text import Text
 from wizard.tables.files import limits
 from wizard.tables.files.html_text import is_html_table, parse_html_rows, parse_prose_rows
 from wizard.tables.files.json_text import JSON_START
-from wizard.tables.files.proxmox_text import REPORT_MARKER, parse_guest_lists
+from wizard.tables.files.proxmox_guests import parse_guests
+from wizard.tables.files.proxmox_text import REPORT_MARKER
 from wizard.tables.files.record_text import Row, parse_record_blocks
 from wizard.tables.files.subscription_secrets import without_secrets
 
@@ -42,8 +44,13 @@ _SAMPLE_CHARS = 1 << 16
 """Number of characters searched for the delimiter."""
 
 
-def decode_text(content: bytes, *, allows_json: bool = False) -> str:
-    """Return the text of a list.
+def decode_text(content: bytes) -> str:
+    """Return only the text of :func:`decode_list`."""
+    return decode_list(content).text
+
+
+def decode_list(content: bytes, *, allows_json: bool = False) -> DecodedText:
+    """Return the text of a list with its encoding.
 
     The text is normalised to NFC: macOS stores accents as combining characters, which breaks word matching.
     It has no subscription key of Proxmox.
@@ -55,14 +62,27 @@ def decode_text(content: bytes, *, allows_json: bool = False) -> str:
         If it is binary, or a line is too long.
     """
     try:
-        text = decode(content).text
+        decoded = decode(content)
     except UnicodeError:
         raise FileFault.inside(Text("is neither a workbook nor text: choose an .xlsx or .csv file")) from None
-    head = text[:_SAMPLE_CHARS]
+    head = decoded.text[:_SAMPLE_CHARS]
     may_be_minified = is_html_table(head) or (allows_json and JSON_START.search(head) is not None)
     if not may_be_minified:
-        _require_short_lines(text)
-    return without_secrets(_MARKUP.sub("", normalize("NFC", text)))
+        _require_short_lines(decoded.text)
+    return replace(decoded, text=without_secrets(_MARKUP.sub("", normalize("NFC", decoded.text))))
+
+
+def describe_code_page(decoded: DecodedText, save_as: str) -> tuple[Text, ...]:
+    """Return a note if the code page had to be assumed; ``save_as`` is the file type that avoids this."""
+    if decoded.code_page is None:
+        return ()
+    note = Text(
+        "the file is not in Unicode, so the code page {code_page} was assumed: if names look wrong, save it as "
+        "“{file_type}” and import it again",
+        code_page=decoded.code_page,
+        file_type=save_as,
+    )
+    return (note,)
 
 
 def _require_short_lines(text: str) -> None:
@@ -144,15 +164,16 @@ def is_comma_separated(content: bytes) -> bool:
     return "," in text and detect_delimiter(text)[0] == ","
 
 
-def parse_csv(content: bytes) -> tuple[Iterator[tuple[int, list[str | int | float | bool]]], Text | None]:
-    """Return the numbered records, and a note if the file has unbalanced quotes.
+def parse_csv(content: bytes) -> tuple[Iterator[tuple[int, list[str | int | float | bool]]], tuple[Text, ...]]:
+    """Return the numbered records, and notes on what may be misread, as with unbalanced quotes.
 
     Raises
     ------
     FileFault
         If it is binary, or a field, a row or the table is larger than any real export.
     """
-    records, note = _split_records(content)
+    decoded = decode_list(content)
+    records, notes = _split_records(decoded.text)
     for number, record in enumerate(records, 1):
         if len(record) > limits.ROW_CELLS and len(record) - record.count("") > limits.ROW_CELLS:
             reason = Text(
@@ -161,37 +182,37 @@ def parse_csv(content: bytes) -> tuple[Iterator[tuple[int, list[str | int | floa
                 limit=limits.ROW_CELLS,
             )
             raise FileFault.inside(reason)
-    return enumerate(records, 1), note
+    return enumerate(records, 1), (*notes, *describe_code_page(decoded, "CSV UTF-8"))
 
 
-def _split_records(content: bytes) -> tuple[list[Row], Text | None]:
-    text = decode_text(content).replace("\u00a0", " ")  # from web pages and e-mails
+def _split_records(text: str) -> tuple[list[Row], tuple[Text, ...]]:
+    text = text.replace("\u00a0", " ")  # from web pages and e-mails
     if is_html_table(text[:_SAMPLE_CHARS]):
-        return _html_records(text), None
+        return _html_records(text), ()
+    guests = parse_guests(text)
+    if guests.rows:
+        return guests.rows, guests.notes
     if records := (
-        parse_guest_lists(text, parse_aligned_table)
-        or parse_record_blocks(text)
+        parse_record_blocks(text)
         or parse_aligned_table(text)
         or [list(row) for row in parse_prose_rows(text[:_SAMPLE_CHARS])]
     ):
-        return records, None
+        return records, ()
     separator, start = detect_delimiter(text)
     table = quote_ditto_marks(text[start:], separator)
     try:
         records = _read_records(table, separator, strict=True)
-        note = None
+        notes: tuple[Text, ...] = ()
     except csv.Error:
         try:
             records = _read_records(table, separator, strict=False)
         except csv.Error as error:
             raise FileFault.inside(Text("cannot be read as a CSV table: export it again")) from error
-        note = Text("the file has unmatched quotation marks: rows may be missing or merged; export it again")
+        notes = (Text("the file has unmatched quotation marks: rows may be missing or merged; export it again"),)
     if text.startswith('"') and _is_single_quoted_column(records):
-        return _split_records(
-            "\n".join(str(record[0]) if record else "" for record in records).encode(errors="replace")
-        )
+        return _split_records("\n".join(str(record[0]) if record else "" for record in records))
     # The remainder of a ``sep=`` line is an empty record, so row numbers are right with or without it.
-    return records, note
+    return records, notes
 
 
 def quote_ditto_marks(text: str, separator: str) -> str:

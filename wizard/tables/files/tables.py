@@ -163,9 +163,9 @@ def read_csv(path: Path, name: str) -> RawTable:
         raise _too_large_fault(path, limits.CSV_BYTES)
     content = path.read_bytes()
     with with_fault_source(path.name):
-        records, quote_note = csvtext.parse_csv(content)
+        records, notes = csvtext.parse_csv(content)
     table = replace(build_table(name, records), is_comma_separated=csvtext.is_comma_separated(content))
-    return replace(table, notes=(quote_note, *table.notes)) if quote_note else table
+    return replace(table, notes=(*notes, *table.notes))
 
 
 def read_text_source(path: Path) -> ImportSource:
@@ -179,8 +179,10 @@ def read_text_source(path: Path) -> ImportSource:
     if path.stat().st_size > limits.CSV_BYTES:
         raise _too_large_fault(path, limits.CSV_BYTES)
     with with_fault_source(path.name):
-        text = csvtext.decode_text(path.read_bytes(), allows_json=True)
-    return ImportSource(path.name, {}, (" ".join(text[:_EXCERPT_CHARS].split()),), hash_files((path,)), text)
+        decoded = csvtext.decode_list(path.read_bytes(), allows_json=True)
+    excerpt = " ".join(decoded.text[:_EXCERPT_CHARS].split())
+    notes = csvtext.describe_code_page(decoded, "UTF-8")
+    return ImportSource(path.name, {}, (excerpt,), hash_files((path,)), decoded.text, notes)
 
 
 # --- workbooks -------------------------------------------------------------------------------------------------------

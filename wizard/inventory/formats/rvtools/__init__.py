@@ -12,6 +12,7 @@ from dataclasses import replace
 from typing import Any
 
 from wizard.inventory.formats.rvtools import checks, hosts, licences, migration, rows, storage
+from wizard.inventory.formats.rvtools.added_sheets import read_added_sheets
 from wizard.inventory.formats.rvtools.cluster_rules import add_cluster_rules
 from wizard.inventory.formats.rvtools.columns import (
     convert_to_mib,
@@ -60,7 +61,7 @@ from wizard.model.values.progress import iter_with_progress, progress_stage
 from wizard.model.values.text import Text
 from wizard.tables.columns.cells import FieldSheet, normalise_heading
 from wizard.tables.columns.headings import heading_variants
-from wizard.tables.files.tables import ImportSource
+from wizard.tables.files.tables import ImportSource, RawTable, normalise_sheet_name
 
 _NAME = "RVTools"
 _UNUSED_SHEET = re.compile(
@@ -134,9 +135,11 @@ def _uses_column(sheet: str, heading: str) -> bool:
 
 
 def unused_sheets(preview: ImportSource) -> frozenset[str]:
-    """Return vNetwork if vInfo already names the networks."""
+    """Return the sheets of RVTools that are never read, and vNetwork if vInfo already names the networks."""
+    names = map(normalise_sheet_name, preview.sheets)
+    unused = frozenset(name for name in names if _UNUSED_SHEET.fullmatch(name) and name not in _FIELDS_BY_SHEET)
     has_networks = FieldSheet(preview.tables["vinfo"], rows.VINFO, "vinfo").has_field(rows.NETWORK_FIELDS[0])
-    return frozenset({"vnetwork"} if has_networks else ())
+    return unused | {"vnetwork"} if has_networks else unused
 
 
 def match_source(source: ImportSource) -> FormatMatch:
@@ -175,13 +178,18 @@ def read_source(source: ImportSource) -> InventoryPart:
     sized = [record for record in records if record.excluded is None]
     note_vm_count(source.tables["vinfo"], len(sized), audit)
     found_hosts = _read_other_sheets(sheets, records, sized, audit)
+    others = [table for name, table in source.tables.items() if name not in _FIELDS_BY_SHEET]
+    foreign = [table for table in others if not _UNUSED_SHEET.fullmatch(table.name)]
+    added = read_added_sheets(foreign, source, columns, sized, found_hosts, audit)
     _add_notes_and_loads(columns, records, audit)
     add_cluster_rules(vinfo, sized, audit)
     datastores = read_datastores(sheets["vdatastore"], audit) if "vdatastore" in sheets else ()
     contract = licences.read_contract(sheets["vlicense"], audit) if "vlicense" in sheets else None
     checks.check_plausibility(sized, audit)
     columns.questions += checks.unit_questions(sized, columns)
-    _account_for_rest(source, columns, sized, audit)
+    read_names = {table.name for table in added.tables}
+    _account_for_rest(source, columns, sized, [table for table in others if table.name not in read_names], audit)
+    note_further_vms(foreign, source, {record.name.casefold() for record in sized} if foreign else (), audit)
     _note_sheet_issues(sheets, audit)
     version, created = _read_metadata(sheets.get("vmetadata"))
     with progress_stage(0.7, 1):
@@ -193,11 +201,11 @@ def read_source(source: ImportSource) -> InventoryPart:
         rows=len(vinfo),
         unnamed=unnamed,
         guests=guests,
-        hosts=found_hosts,
+        hosts=added.hosts or found_hosts,
         datastores=datastores,
         contract=contract,
         notes=tuple(audit.notes),
-        tables=(summarise_vinfo(columns, len(sized)),),
+        tables=(summarise_vinfo(columns, len(sized)), *added.tables),
     )
 
 
@@ -241,7 +249,11 @@ def _build_sheets(source: ImportSource, vinfo: ColumnDetection) -> dict[str, Fie
 
 
 def _account_for_rest(
-    source: ImportSource, columns: ColumnDetection, sized: list[VmRecord], audit: ImportAudit
+    source: ImportSource,
+    columns: ColumnDetection,
+    sized: list[VmRecord],
+    others: Sequence[RawTable],
+    audit: ImportAudit,
 ) -> None:
     """Ask about columns that may hold a missing figure, and name what is left out in one remark."""
     figures = {
@@ -256,7 +268,6 @@ def _account_for_rest(
         for column in unread
         if normalise_heading(columns.heading(column)).removeprefix("vinfo") not in used
     ]
-    others = [table for name, table in source.tables.items() if name not in _FIELDS_BY_SHEET]
     # Sheets that RVTools does not write come first.
     sheets = sorted(
         [*(table.name for table in others), *source.unloaded_sheets],
@@ -264,8 +275,6 @@ def _account_for_rest(
     )
     if left_out := [*headings, *sheets, *source.skipped_headings.get("vinfo", ())]:
         audit.add("info", "", Text("sheets and columns that sizing does not need: {names}", names=join_first(left_out)))
-    foreign = [table for table in others if not _UNUSED_SHEET.fullmatch(table.name)]
-    note_further_vms(foreign, source, {record.name.casefold() for record in sized} if foreign else (), audit)
 
 
 def _add_storage(

@@ -10,7 +10,13 @@ from functools import lru_cache, partial
 from typing import Any, Literal
 
 from wizard.inventory.reading.columns.detected_columns import parse_firmware
-from wizard.inventory.reading.guests import MAX_VCPUS, is_vcls, network_names, parse_power_state
+from wizard.inventory.reading.guests import (
+    MAX_VCPUS,
+    is_vcls,
+    network_names,
+    note_unknown_power_states,
+    parse_power_state,
+)
 from wizard.inventory.reading.merging import ExclusionReason, ImportAudit
 from wizard.inventory.reading.utilisation import SNAPSHOT, Measurement
 from wizard.model.inputs.stored_inventory import Firmware, VmObstacle, VmRule
@@ -154,6 +160,9 @@ def read_vinfo_rows(sheet: FieldSheet, audit: ImportAudit) -> tuple[list[VmRecor
     if unnamed:
         audit.add("warning", "vInfo", Text("skipped: rows without a name ({count})", count=len(unnamed)), unnamed)
     _note_invalid_cells(sheet, audit)
+    if unknown := {record.row for record in records if record.power is None and record.excluded is None}:
+        states = zip((number for number, _ in sheet.table.rows), sheet.texts("power"), strict=False)
+        note_unknown_power_states(((row, state) for row, state in states if row in unknown), "vInfo", audit)
     return _deduplicate(records, audit), len(unnamed)
 
 

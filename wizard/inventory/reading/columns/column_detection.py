@@ -22,6 +22,7 @@ from wizard.inventory.reading.columns.detected_columns import (
     ColumnDetection,
     HeadingVocabulary,
     all_distinct,
+    is_power_state,
 )
 from wizard.inventory.reading.columns.disk_columns import (
     assign_disks_beside_system_disk,
@@ -115,7 +116,7 @@ def complete_tool_columns(columns: ColumnDetection, overrides: Mapping[str, str]
     has_storage = columns.columns_for("provisioned") and not any(
         columns.has_size_unit(column)
         for column in columns.free_columns()
-        if _has_keyword(columns.heading(column), "disk")
+        if has_keyword(columns.heading(column), "disk")
     )
     assign_by_heading(
         columns, {name: words for name, words in _TOOL_FALLBACK_HEADINGS.items() if name != "disk" or not has_storage}
@@ -138,7 +139,7 @@ def _interpret_values(columns: ColumnDetection, overrides: Mapping[str, str]) ->
 def has_known_heading(headings: Sequence[str], vocabulary: HeadingVocabulary) -> bool:
     """Whether any of the headings is recognised."""
     return any(match_headings(headings, vocabulary)) or any(
-        _has_keyword(text, name) for text in headings for name in HEADING_KEYWORDS
+        has_keyword(text, name) for text in headings for name in HEADING_KEYWORDS
     )
 
 
@@ -156,6 +157,8 @@ def assign_by_heading(columns: ColumnDetection, vocabulary: HeadingVocabulary) -
             continue
         if meaning.field in (*SIZING_FIELDS, "count") and columns.accepts_named_field(meaning.field, column):
             columns.assign(column, meaning.field, REASON_HEADING, ColumnCertainty.CERTAIN, meaning.unit)
+        elif meaning.field == "power" and _has_power_states(columns, column):
+            columns.assign(column, "power", REASON_HEADING, ColumnCertainty.CERTAIN)
         elif meaning.field in SIZING_FIELDS and columns.sample_cells(column):
             columns.assign(
                 column,
@@ -163,6 +166,14 @@ def assign_by_heading(columns: ColumnDetection, vocabulary: HeadingVocabulary) -
                 Text("its cells contain no {what}", what=FIELD_LABELS[meaning.field]),
                 ColumnCertainty.LIKELY,
             )
+
+
+def _has_power_states(columns: ColumnDetection, column: int) -> bool:
+    """Whether a column of mostly unknown words is the power state, unlike a “Status” of “Test” or “Planned”."""
+    words = [cell for cell in columns.sample_cells(column) if str(cell)[:1].isalpha()]
+    if heading_words(columns.heading(column)) & HEADING_KEYWORDS["power"]:
+        return bool(words)
+    return any(map(is_power_state, words))
 
 
 def _assign_by_content(columns: ColumnDetection) -> None:
@@ -237,7 +248,7 @@ def _assign_by_keyword(columns: ColumnDetection) -> None:
         candidates = [
             column
             for column in columns.free_columns()
-            if (_has_keyword(columns.heading(column), name) or (name == "disk" and _lists_disks(columns, column)))
+            if (has_keyword(columns.heading(column), name) or (name == "disk" and _lists_disks(columns, column)))
             and columns.accepts_named_field(name, column)
             # A tool has many settings with such words, so there a size must also name its unit.
             and (not columns.tool_headings or (columns.has_size_unit(column) and columns.sample_cells(column)))
@@ -253,7 +264,8 @@ def _assign_by_keyword(columns: ColumnDetection) -> None:
             columns.assign(candidates[0], name, Text("keyword in the heading"), ColumnCertainty.LIKELY, unit)
 
 
-def _has_keyword(heading: str, name: str) -> bool:
+def has_keyword(heading: str, name: str) -> bool:
+    """Whether a heading has a keyword of a field, and none that rules the field out."""
     words = heading_words(_USED_OF_TOTAL.sub("", heading))
     if name in SIZE_FIELDS and words & HEADING_KEYWORDS["counts"] and not split_unit(heading).unit:
         return False
@@ -324,7 +336,7 @@ def other_name_columns(columns: ColumnDetection) -> list[int]:
         and 2 * len(columns.sample_cells(column)) > filled
         and all_distinct(columns.sample_cells(column))
         and columns.accepts_field("name", column)
-        and not _has_keyword(columns.heading(column), "disk")
+        and not has_keyword(columns.heading(column), "disk")
     ]
     headings = {column: columns.heading(column) for column in candidates}
     return sorted(
@@ -333,7 +345,7 @@ def other_name_columns(columns: ColumnDetection) -> list[int]:
 
 
 def _is_name_heading(heading: str) -> bool:
-    return _has_keyword(heading, "name") or any(form in GUEST_HEADINGS["name"] for form, _ in heading_variants(heading))
+    return has_keyword(heading, "name") or any(form in GUEST_HEADINGS["name"] for form, _ in heading_variants(heading))
 
 
 def _add_column_question(columns: ColumnDetection, name: str, candidates: Sequence[int]) -> None:
