@@ -55,10 +55,10 @@ def items_of_offer(offer: Offer, compared: Sequence[Design]) -> PrintedItems:
             keys |= own_keys
             if key not in included:
                 priced_keys |= own_keys
-    for line in offer.lines:
-        if line.key.endswith(SPARES_SUFFIX) and not line.dropped:
+    for spares in offer.lines:
+        if spares.key.endswith(SPARES_SUFFIX) and not spares.dropped:
             # Spares are sold at the price of the installed part, unless they have their own.
-            own_keys = _keys_of_edits(line.key, line.location)
+            own_keys = _keys_of_edits(spares.key, spares.location)
             keys |= own_keys
             priced_keys |= own_keys | {key.removesuffix(SPARES_SUFFIX) for key in own_keys}
     return PrintedItems(frozenset(keys), frozenset(priced_keys), frozenset(left_out_keys), tuple(server_prices))
