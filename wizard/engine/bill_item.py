@@ -2,8 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
-from typing import Literal
+from typing import Literal, NamedTuple
 
 from wizard.model.parts.article import Article
 from wizard.model.parts.catalogue import Part
@@ -12,8 +11,7 @@ from wizard.model.results.renewal import Renewal
 from wizard.model.values.text import Text
 
 
-@dataclass(frozen=True, slots=True)
-class BillItem:
+class BillItem(NamedTuple):
     """A quantity of one part for one purpose."""
 
     group: str

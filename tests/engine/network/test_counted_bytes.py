@@ -61,7 +61,7 @@ def test_a_clusters_load_counts_the_erasure_coded_share_of_its_operations() -> N
     context = replace(context, demand=replace(context.demand, coded=coded, write_share=WRITES))
     shape = SPEC_BY_TOPOLOGY[Topology.HCI_CEPH].build_shape(context, Topology.HCI_CEPH, 7)
     replicated = io_load_of(shape, context).value(RULES)
-    mixed = io_load_of(replace(shape, erasure=Chunks(4, 2)), context).value(RULES)
+    mixed = io_load_of(shape._replace(erasure=Chunks(4, 2)), context).value(RULES)
     # An operation moves 25.6 KiB with three replicas, and 34 KiB with 4+2.
     assert mixed / replicated == Fraction(3, 4) + Fraction(1, 4) * 34 / Fraction("25.6")
 
@@ -80,7 +80,7 @@ def test_the_data_that_a_rebuild_moves(pool, copies, chunks):
     context = make_context(make_project())
     context = replace(context, demand=replace(context.demand, coded=ALL_CODED))
     shape = SPEC_BY_TOPOLOGY[Topology.HCI_CEPH].build_shape(context, Topology.HCI_CEPH, 6)
-    shape = replace(shape, copies=copies, erasure=chunks)
+    shape = shape._replace(copies=copies, erasure=chunks)
     redundancy = Fraction(chunks.total, chunks.data) if chunks else Fraction(copies)
     on_failed_node = context.demand.disk_bytes * redundancy / shape.nodes
     calculated = lost_bytes(shape, context).value(RULES) / on_failed_node

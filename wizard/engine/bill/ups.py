@@ -296,11 +296,11 @@ def _bill_items(units: UpsUnits, need: UpsNeed) -> Iterator[BillItem]:
         # The figures are in the purpose, so that unequal locations get separate lines and prices.
         purpose = Text("An estimated {watts} W and {va} VA, for {minutes:minute|minutes} at a load of {load} W")
         purpose = purpose.filled(watts=need.watts, va=need.va, minutes=need.minutes, load=need.typical_watts)
-        item = replace(item, purpose=purpose, text=Text("UPS with network card"))
+        item = item._replace(purpose=purpose, text=Text("UPS with network card"))
     yield item
     if units.battery is not None:
         purpose = Text("Extends the runtime of the UPS for an orderly shutdown")
-        yield replace(item, part=units.battery, quantity=quantity * units.batteries, purpose=purpose)
+        yield item._replace(part=units.battery, quantity=quantity * units.batteries, purpose=purpose)
 
 
 def _check_location(units: UpsUnits, need: UpsNeed, kept: KeptLoad, context: Context) -> Iterator[Finding]:

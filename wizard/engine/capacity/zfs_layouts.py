@@ -3,6 +3,7 @@
 import re
 from dataclasses import dataclass
 from fractions import Fraction
+from functools import lru_cache
 from typing import Literal
 
 from wizard.model.values.faults import FieldFault, InputFault
@@ -38,6 +39,7 @@ class Vdev:
         return self.disks - 1 if self.kind == "mirror" else self.parity
 
 
+@lru_cache(maxsize=1024)  # The search asks for the same few layouts with every server and drive.
 def parse_vdev(layout: str, disks: int | None) -> Vdev:
     """Parse a vdev layout.
 

@@ -264,7 +264,7 @@ def _site_items(per_site: Sequence[SiteDesign], configuration: Configuration, co
             for row in item.part.contents:
                 if row.part in parts:
                     quantity = item.quantity * row.count * row.pieces
-                    yield replace(item, part=parts[row.part], quantity=quantity, is_included=True)
+                    yield item._replace(part=parts[row.part], quantity=quantity, is_included=True)
 
 
 def _item_of_line(line: BillLine, part: Part, site: SiteDesign, index: int) -> BillItem:

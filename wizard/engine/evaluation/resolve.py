@@ -40,7 +40,7 @@ def resolve_cluster(
     if shape.sites > 1:
         groups.sort(key=lambda group: (site_order.get(group.site or "", len(site_order)), group.site or ""))
     needs = (*shape.networks, *_further_networks(hardware, shape, external, backup, context))
-    shape = replace(shape, networks=tuple(with_installed_links(need, groups) for need in needs))
+    shape = shape._replace(networks=tuple(with_installed_links(need, groups) for need in needs))
     shape, network = _connect_backup_servers(shape, groups, hardware, backup, context)
     return ResolvedCluster(
         hardware=hardware,
@@ -71,7 +71,7 @@ def _connect_backup_servers(
     if any(PortClass(ports.gbps, ports.connector) != stack.kind for ports in backup.server.machine.connections):
         return shape, network
     vm_network, *other_networks = shape.networks
-    shared = replace(shape, networks=(replace(vm_network, backup_servers=servers), *other_networks))
+    shared = shape._replace(networks=(vm_network._replace(backup_servers=servers), *other_networks))
     shared_network = resolve_network(shared, groups, hardware.switch_sets, context)
     has_ports = shared_network.backup_stack is not None and shared_network.backup_stack.sets == stack.sets
     if has_ports:
@@ -84,8 +84,7 @@ def _derive_shape(hardware: ClusterConfiguration, context: Context, has_quorum_h
     shape = across_rooms(shape, hardware.rooms, context)
     has_witness = hardware.tie_breaker is not None
     max_copies = context.rules.whole("ceph.copies_maximum") if shape.storage is StorageKind.CEPH else shape.nodes
-    shape = replace(
-        shape,
+    shape = shape._replace(
         failures=min(shape.failures, shape.nodes - 1),
         copies=min(hardware.copies, max_copies) if shape.has_adjustable_copies else shape.copies,
         qdevice=shape.qdevice and (has_quorum_host or has_witness or context.answers.quorum_host),

@@ -221,7 +221,7 @@ def _network_conditions(plan: ExtensionPlan) -> Iterator[VerdictCondition]:
     need = next(filter(None, map(plan.cluster.shape.find_network, NODE_STORAGE_NETWORKS)), None)
     if need is None:
         return
-    need = replace(need, gbps=min_storage_gbps(need, plan.context.rules))
+    need = need._replace(gbps=min_storage_gbps(need, plan.context.rules))
     clause = Text("the network runs at {gbps} Gbit/s", gbps=need.gbps)
     if any(not server.ports for server in plan.servers):
         text = Text("The network ports are unknown: we assume that each server has {links} × {gbps} Gbit/s.")

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import replace
 
 from wizard.engine.cluster.network import PortClass
 from wizard.engine.cluster.resolved import ResolvedCluster
@@ -213,7 +212,7 @@ def _with_own_ports(
     taken = Counter[PortType]()
     resolved = resolve_cluster(cluster, context, edit.backup)
     needs = [
-        replace(need, gbps=max(need.gbps, planned_lan_gbps(context))) if need.name == "production" else need
+        need._replace(gbps=max(need.gbps, planned_lan_gbps(context))) if need.name == "production" else need
         for need in resolved.shape.networks
     ]
     connections = {}

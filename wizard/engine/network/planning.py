@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
-from dataclasses import replace
 
 from wizard.engine.cluster.shape import Fabric, NetworkNeed, Shape
 from wizard.engine.network.installed_networks import POINT_TO_POINT
@@ -22,7 +21,7 @@ def with_planned_networks(shapes: Iterable[Shape], context: Context, backup_serv
     for shape in shapes:
         # The VM network is the first of every shape.
         needs = (_plan_production(shape, context, backup_servers), *shape.networks[1:])
-        yield replace(shape, networks=tuple(_within_limits(need, shape, context) for need in needs))
+        yield shape._replace(networks=tuple(_within_limits(need, shape, context) for need in needs))
 
 
 def _plan_production(shape: Shape, context: Context, backup_servers: int) -> NetworkNeed:
@@ -32,7 +31,7 @@ def _plan_production(shape: Shape, context: Context, backup_servers: int) -> Net
     too slow, so that no topology pays for VM switches that another one takes for granted.
     """
     answers = context.answers
-    on_any_switch = replace(shape.networks[0], gbps=context.limits.vm_gbps)
+    on_any_switch = shape.networks[0]._replace(gbps=context.limits.vm_gbps)
     gbps = recommended_gbps(largest_need(on_any_switch, shape, context.limits, context), context)
     has_storage_switches = any(need.fabric is Fabric.PAIR and need.name != "backup" for need in shape.networks[1:])
     stated_gbps = answers.switch_gbps_stated
@@ -41,7 +40,7 @@ def _plan_production(shape: Shape, context: Context, backup_servers: int) -> Net
     need = production_network(context, Fabric.LAN if on_lan else Fabric.PAIR)
     servers = 0 if on_lan or shape.find_network("backup") else backup_servers
     pin = need.pin._replace(new_switches=answers.new_switches)
-    return replace(need, gbps=max(need.gbps, gbps), backup_servers=servers, pin=pin)
+    return need._replace(gbps=max(need.gbps, gbps), backup_servers=servers, pin=pin)
 
 
 def needs_two_cards(need: NetworkNeed, shape: Shape, limits: Limits) -> bool:
@@ -78,14 +77,14 @@ def carries_vital_traffic(networks: Iterable[str]) -> bool:
 def _within_limits(need: NetworkNeed, shape: Shape, context: Context) -> NetworkNeed:
     limits = context.limits
     if need.gbps < limits.existing_switch_gbps and _may_use_existing_switches(need, context):
-        need = replace(need, gbps=limits.existing_switch_gbps)
+        need = need._replace(gbps=limits.existing_switch_gbps)
     is_vital_pair = need.fabric is Fabric.PAIR and carries_vital_traffic([need.name])
     data_centre = is_vital_pair and needs_data_centre_switches(shape, limits, context)
     pin = need.pin._replace(data_centre=data_centre, two_cards=needs_two_cards(need, shape, limits))
     # Without a floor, the search is at its last resort: no port carries the load, and the evaluation warns.
     if need.name == CEPH_NETWORK and limits.ceph_gbps is not None:
-        return replace(need, pin=pin, gbps=ceil_exact(largest_need(need, shape, limits, context).gbps))
-    return need if pin == need.pin else replace(need, pin=pin)
+        return need._replace(pin=pin, gbps=ceil_exact(largest_need(need, shape, limits, context).gbps))
+    return need if pin == need.pin else need._replace(pin=pin)
 
 
 def _may_use_existing_switches(need: NetworkNeed, context: Context) -> bool:

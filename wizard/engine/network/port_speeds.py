@@ -7,7 +7,6 @@ Needs read answers, rules and the shape, but no parts. A bond, a mesh or a pair 
 from __future__ import annotations
 
 from collections.abc import Iterator
-from dataclasses import replace
 from fractions import Fraction
 from math import gcd
 from operator import attrgetter
@@ -252,9 +251,9 @@ def _with_min_ceph_speed(shape: Shape, gbps: int) -> Shape:
     needs = []
     for need in shape.networks:
         if need.name == CEPH_NETWORK and need.gbps < gbps:
-            need = replace(need, gbps=gbps)
+            need = need._replace(gbps=gbps)
         needs.append(need)
-    return replace(shape, networks=tuple(needs))
+    return shape._replace(networks=tuple(needs))
 
 
 def needs_fast_ceph_ports(osds: int, context: Context) -> bool:

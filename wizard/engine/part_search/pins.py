@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import replace
 from typing import NamedTuple
 
 from wizard.engine.cluster.shape import Shape, StorageKind
@@ -70,7 +69,7 @@ def pinned_shapes(kind: TopologySpec, context: Context) -> Iterator[Shape]:
         if copies is None or copies == shape.copies:
             yield shape
         elif copies <= shape.nodes and shape.has_adjustable_copies:
-            yield replace(shape, copies=copies)
+            yield shape._replace(copies=copies)
 
 
 def _erasure_reason(kind: TopologySpec, context: Context) -> Reason | None:

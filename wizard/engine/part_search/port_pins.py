@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
-from dataclasses import replace
 
 from wizard.engine.cluster.shape import Fabric, NetworkNeed, PortPin, Shape
 from wizard.engine.network.installed_networks import NODE_STORAGE_NETWORKS
@@ -26,7 +25,7 @@ def with_pinned_ports(shapes: Iterable[Shape], context: Context) -> Iterator[Sha
         pinned = {"production": _pin_production(shape.networks[0], storage, context)}
         if storage is not None:
             pinned[storage.name] = _pin_storage(storage, context)
-        yield replace(shape, networks=tuple(pinned.get(need.name, need) for need in shape.networks))
+        yield shape._replace(networks=tuple(pinned.get(need.name, need) for need in shape.networks))
 
 
 def _pin_storage(need: NetworkNeed, context: Context) -> NetworkNeed:
@@ -36,7 +35,7 @@ def _pin_storage(need: NetworkNeed, context: Context) -> NetworkNeed:
         return _with_speed(need, gbps, context)
     if not gbps:
         gbps = need.gbps if need.connector else _switch_gbps(context)
-    return replace(need, pin=_switch_pin(need, gbps, switch, is_new=True))
+    return need._replace(pin=_switch_pin(need, gbps, switch, is_new=True))
 
 
 def _pin_production(need: NetworkNeed, storage: NetworkNeed | None, context: Context) -> NetworkNeed:
@@ -48,9 +47,9 @@ def _pin_production(need: NetworkNeed, storage: NetworkNeed | None, context: Con
         return _with_speed(need, gbps, context)
     storage_has_switches = storage is not None and storage.fabric is Fabric.PAIR
     if storage_has_switches and (gbps or need.gbps) <= answers.switch_gbps:
-        return replace(need, pin=_switch_pin(need, gbps, switch, is_new=answers.new_switches))
+        return need._replace(pin=_switch_pin(need, gbps, switch, is_new=answers.new_switches))
     pin = _switch_pin(need, gbps or _switch_gbps(context), switch, is_new=True)
-    return replace(need, fabric=Fabric.PAIR, pin=pin)
+    return need._replace(fabric=Fabric.PAIR, pin=pin)
 
 
 def _switch_pin(need: NetworkNeed, gbps: int | None, switch: str, *, is_new: bool) -> PortPin:
@@ -62,7 +61,7 @@ def _with_speed(need: NetworkNeed, gbps: int | None, context: Context) -> Networ
     if gbps is None:
         return need
     outgrows_lan = need.fabric is Fabric.LAN and gbps > context.answers.switch_gbps
-    return replace(need, fabric=Fabric.PAIR if outgrows_lan else need.fabric, pin=need.pin._replace(gbps=gbps))
+    return need._replace(fabric=Fabric.PAIR if outgrows_lan else need.fabric, pin=need.pin._replace(gbps=gbps))
 
 
 def _switch_gbps(context: Context) -> int | None:
@@ -73,4 +72,5 @@ def _switch_gbps(context: Context) -> int | None:
 
 def with_any_switch(shape: Shape) -> Shape:
     """Return a shape that keeps its pinned speeds but accepts any switch model."""
-    return replace(shape, networks=tuple(replace(need, pin=need.pin._replace(switch=None)) for need in shape.networks))
+    networks = tuple(need._replace(pin=need.pin._replace(switch=None)) for need in shape.networks)
+    return shape._replace(networks=networks)

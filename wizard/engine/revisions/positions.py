@@ -7,7 +7,6 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterator, Sequence
-from dataclasses import replace
 from typing import Any
 
 from pydantic import ValidationError
@@ -219,7 +218,7 @@ def _layout(
             {**fields, "layout": "osd", "width": drives.count // total_count(special) if special else 1}
         )
     failures = max(1, context.answers.disk_failures)
-    request = PoolRequest(replace(ARRAY_SHAPE, storage=storage), context, medium, 0, 0, drives.count)
+    request = PoolRequest(ARRAY_SHAPE._replace(storage=storage), context, medium, 0, 0, drives.count)
     if storage is StorageKind.RAID:
         options = [
             (level, drives.count // groups)

@@ -134,7 +134,7 @@ def _closest_storage(
     if shape.storage is StorageKind.CEPH:  # a pool with more replicas than nodes holds nothing
         copies = min(shape.copies, shape.nodes, context.rules.whole("ceph.copies_maximum"))
         failures = shape.failures if copies == shape.copies else 0
-        shape = replace(shape, copies=copies, failures=failures)
+        shape = shape._replace(copies=copies, failures=failures)
 
     def any_options(relaxed: Context) -> list[StorageOption]:
         return find_storage_options(shape, relaxed, bays)

@@ -125,9 +125,9 @@ def _formable_shapes(kind: TopologySpec, context: Context) -> Iterator[Shape]:
         if nodes > MAX_NODES or nodes % sites or not allows_node_count(kind.id, nodes):
             continue
         shape = across_rooms(kind.build_shape(context, kind.id, nodes), sites, context)
-        shape = replace(shape, failures=min(shape.failures, nodes - 1))
+        shape = shape._replace(failures=min(shape.failures, nodes - 1))
         if shape.has_adjustable_copies and answers.pins.copies is not None:
-            shape = replace(shape, copies=answers.pins.copies)
+            shape = shape._replace(copies=answers.pins.copies)
             can_add_nodes_for_copies = not answers.pins.nodes_per_site and nodes < answers.pins.copies < allowed.stop
             if can_add_nodes_for_copies:
                 continue

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from fractions import Fraction
 from functools import cache, partial
 from itertools import product
@@ -148,13 +148,13 @@ def attach_external_storage(
     for shape in shapes:
         if existing is not None:
             need = networks.existing_storage_network(context, existing, shape.networks[0].fabric)
-            yield replace(shape, networks=(*shape.networks, need))
+            yield shape._replace(networks=(*shape.networks, need))
         for array in arrays:
             part = array.part
             direct = part.protocol in external.BLOCK_KINDS and shape.nodes <= part.ports.count
             if direct or part.ports.medium == "ethernet":
                 need = networks.new_array_network(context, part, direct=direct)
-                yield replace(shape, networks=(*shape.networks, need), array=part.id)
+                yield shape._replace(networks=(*shape.networks, need), array=part.id)
 
 
 def no_external_storage_reasons(smallest_shape: Shape, context: Context) -> tuple[Reason, ...]:

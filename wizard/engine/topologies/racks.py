@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
-from dataclasses import replace
 
 from wizard.engine.cluster.shape import Shape, StorageKind
 from wizard.engine.requirements.context import Context
@@ -28,7 +27,7 @@ def distribute_over_racks(shapes: Iterable[Shape], context: Context) -> Iterator
         racks = _rack_count(shape, context)
         if shape.nodes % racks == 0:
             lost = max(shape.failures, shape.nodes // racks)
-            yield replace(shape, racks=racks, failures=lost, rack_failures=lost - shape.failures)
+            yield shape._replace(racks=racks, failures=lost, rack_failures=lost - shape.failures)
 
 
 def rack_loss_reason(largest: Shape, context: Context) -> Reason:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 
 from wizard.engine.cluster.shape import Fabric, NetworkNeed, Shape, StorageKind
 from wizard.engine.requirements.context import Context
@@ -69,8 +69,7 @@ def across_rooms(shape: Shape, rooms: int, context: Context) -> Shape:
     if shape.sites == rooms:
         return shape
     lost = shape.nodes // rooms
-    return replace(
-        shape,
+    return shape._replace(
         sites=rooms,
         failures=lost,
         rack_failures=lost - 1,
@@ -83,13 +82,13 @@ def across_rooms(shape: Shape, rooms: int, context: Context) -> Shape:
 
 def _between_rooms(need: NetworkNeed, context: Context) -> NetworkNeed:
     if need.name == "corosync":
-        return replace(need, fabric=Fabric.MANAGEMENT, uplink_targets=("lan", "site"))
+        return need._replace(fabric=Fabric.MANAGEMENT, uplink_targets=("lan", "site"))
     if need.name == "production":
         return need
     if need.name == "replication":
         links = context.rules.whole("network.replication_links")
-        need = replace(need, links=links, fabric=Fabric.PAIR, redundancy="lacp", fallback="bond")
-    return replace(need, uplink_targets=("site",))
+        need = need._replace(links=links, fabric=Fabric.PAIR, redundancy="lacp", fallback="bond")
+    return need._replace(uplink_targets=("site",))
 
 
 def _check_one_cluster(context: Context) -> Reason | None:
