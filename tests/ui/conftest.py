@@ -12,6 +12,7 @@ from dataclasses import replace
 from pathlib import Path
 
 import pytest
+from PySide6.QtCore import QEvent
 from PySide6.QtWidgets import QApplication
 from pytestqt.qtbot import QtBot
 
@@ -32,6 +33,21 @@ from wizard.ui.text import i18n
 from wizard.ui.text.parsers import set_amount_currency
 from wizard.ui.theme import Theme, ThemeMode, load_fonts
 from wizard.ui.widgets import source_label
+
+
+@pytest.fixture(autouse=True)
+def _no_window_is_left() -> Iterator[None]:
+    """A window that outlives its test is frozen before the next one. It is then never collected, but still restyled."""
+    yield
+    if QApplication.instance() is None:
+        return
+    QApplication.sendPostedEvents(None, QEvent.Type.DeferredDelete)
+    loose = [widget for widget in QApplication.topLevelWidgets() if widget.parent() is None]
+    left = [widget.windowTitle() for widget in loose if isinstance(widget, MainWindow)]
+    for widget in loose:
+        widget.deleteLater()
+    QApplication.sendPostedEvents(None, QEvent.Type.DeferredDelete)
+    assert left == [], "whoever opens a window must delete it"
 
 
 @pytest.fixture(autouse=True)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import gc
 import sys
+from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
@@ -23,10 +24,12 @@ pytestmark = pytest.mark.slow
 
 
 @pytest.fixture(autouse=True)
-def _hide_earlier_windows(qapp: QApplication) -> None:
-    """A window left by another test would end these tests in a bug report, or keep the application running."""
-    for window in QApplication.topLevelWidgets():
-        window.hide()
+def _delete_the_applications_window(qapp: QApplication) -> Iterator[None]:
+    """The application leaves its window to the end of the process."""
+    yield
+    for widget in QApplication.topLevelWidgets():
+        if isinstance(widget, MainWindow):
+            widget.deleteLater()
 
 
 def _visible_windows() -> list[MainWindow]:
