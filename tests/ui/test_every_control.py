@@ -35,7 +35,7 @@ class ControlWalker:
     def page(self, step):
         """Operate the page's controls, depth-first into those that a tab, section or answer reveals."""
         self.person.go(step)
-        self.settle()
+        self.person.wait()
         self.explore(step, set(), self.project)
 
     def explore(self, step, seen, project):
@@ -76,7 +76,7 @@ class ControlWalker:
         for key in keys:
             if isValid(control):
                 QTest.keyClick(control, key)
-                self.person.wait()
+                self.person.wait_for_design()
         self.settle()
         for dialog in self.person.window.findChildren(QDialog):
             if dialog.isVisible():
@@ -85,7 +85,8 @@ class ControlWalker:
             popup.close()
 
     def settle(self):
-        self.person.wait()
+        """Wait for what a control has started. Pricing every choice after each of them would take many times as long."""
+        self.person.wait_for_design()
         workers = self.person.window.findChildren(Worker)
         assert wait_while(lambda: any(isValid(worker) and worker.busy for worker in workers))
         self.person.rest()

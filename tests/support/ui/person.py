@@ -18,7 +18,6 @@ from wizard.flow.steps import StepId, shown_step
 from wizard.ui.branding.tool import BrandingTool
 from wizard.ui.current_setup.bases import SizingBases
 from wizard.ui.current_setup.witness import WITNESS_HOSTS, WitnessField
-from wizard.ui.offer.documents.prices import PricesRow
 from wizard.ui.prices.tool import PricesTool
 from wizard.ui.rules.standard import RuleWaivers
 from wizard.ui.rules.table import RulesCard
@@ -26,6 +25,7 @@ from wizard.ui.rules.tool import RulesTool
 from wizard.ui.runtime.scheduler import StepScheduler
 from wizard.ui.shell.rail import StepButton
 from wizard.ui.shell.window import MainWindow
+from wizard.ui.state.pricer import BackgroundPricer
 from wizard.ui.widgets.collapsible import LinkedSection, closed_sections_around
 from wizard.ui.widgets.fields.form import FormField
 from wizard.ui.widgets.fields.project_fields import FoldedSection
@@ -33,6 +33,8 @@ from wizard.ui.widgets.fields.segments import SegmentField
 from wizard.ui.widgets.priced_list import PricedList
 from wizard.ui.widgets.results.figure_button import FigureButton
 from wizard.ui.widgets.tables.table import RowsTable
+
+_PRICING_TIMEOUT_MS = 180_000
 
 
 def _busy_schedulers(window: QWidget) -> list[StepScheduler]:
@@ -210,13 +212,17 @@ class Person:
         finish_layouts()
 
     def wait(self) -> None:
-        """Wait until sizing has finished and no file is being read or written."""
+        """Wait until the design and all visible prices are there, and no file is being read or written."""
+        self.wait_for_design()
+        pricers = [pricer for pricer in self.window.findChildren(BackgroundPricer) if pricer.busy]
+        if pricers:
+            assert wait_while(lambda: any(isValid(pricer) and pricer.busy for pricer in pricers), _PRICING_TIMEOUT_MS)
+            self.wait()  # A price may show a further view, or release a click that has waited for it.
+
+    def wait_for_design(self) -> None:
+        """Wait only for the sizing and the files, for a test of what happens while prices are still to come."""
         assert wait_while(lambda: self.session.busy or self.session.sizing.awaits_verdict or self.window.files.busy)
         self.rest()
-        for row in self.window.findChildren(PricesRow):
-            if isValid(row) and row.isVisible() and row.gap_notice.pricer.busy:  # Finalising waits for it.
-                assert wait_while(lambda row=row: row.gap_notice.pricer.busy)
-                self.wait()
 
     def open_tool[Tool: (BrandingTool, PricesTool, RulesTool)](self, kind: type[Tool], keys: str) -> Tool:
         """Open a tool by its shortcut and wait until it has loaded."""

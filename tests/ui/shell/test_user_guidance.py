@@ -147,7 +147,7 @@ def test_the_configurator_does_not_move_when_further_prices_arrive(open_window: 
     person = open_window(fakes.services(size))
     person.window.resize(1400, 800)
     person.session.open(sample.project().model_copy(update={"budget": Budget()}), None)
-    person.wait()
+    person.wait_for_design()
     person.go(StepId.DESIGN)
     page = configurator(person)
     tab = person.found(QPushButton, "design-performance")
