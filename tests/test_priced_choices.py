@@ -63,22 +63,6 @@ DEALS = {
     "budget and open licences": lambda: with_budget(imported(), 90),
 }
 WITH_SWITCH_SPEEDS = ("discount", "budget with data loss", "sent revision", "budget and fixed parts")
-DEALS_OF_EACH_RUN = (
-    "fleet",
-    "two-sites",
-    "typed",
-    "discount",
-    "budget with data loss",
-    "budget and reused servers",
-    "changes by hand and Dell",
-    "sent revision",
-    "second revision",
-    "own backup machine",
-    "own backup product",
-    "running cluster",
-    "imported",
-)
-"""Together they have prices in every view."""
 
 
 def applied(deal, choice):
@@ -111,7 +95,6 @@ def check_hand_changes(deal, change, after):
 
 
 @pytest.mark.slow
-@pytest.mark.thinned(only=DEALS_OF_EACH_RUN)
 @pytest.mark.parametrize("name", DEALS)
 def test_every_priced_choice_gives_its_total(name):
     deal = DEALS[name]()

@@ -99,7 +99,6 @@ def check_reworded_states(paths):
 
 
 @pytest.mark.slow
-@pytest.mark.thinned(only=("earlier_keys", "0f5372f", "e61b7aa7"))
 @pytest.mark.parametrize(
     "folder", [DATA / "earlier_keys", *sorted(DATA.glob("releases/*/"))], ids=lambda path: path.name
 )

@@ -79,7 +79,6 @@ def amounts(project):
 
 
 @pytest.mark.slow
-@pytest.mark.thinned
 @pytest.mark.parametrize("stage", STAGES)
 @pytest.mark.parametrize("name", DEALS)
 def test_it_opens_as_it_was_offered_without_the_amount(name, stage):

@@ -115,7 +115,6 @@ def test_no_text_is_clipped_or_untranslated(open_window: OpenWindow) -> None:
     assert find_visual_defects(person.window, 1366, 768) == []
 
 
-@pytest.mark.thinned(only=("2-1024-700",))
 @pytest.mark.parametrize(("scale", "width", "height"), [("1.5", 1280, 720), ("2", 1024, 700)])
 def test_no_text_is_clipped_at_higher_scale_factors(scale: str, width: int, height: int, tmp_path: Path) -> None:
     """Full HD at 150 % leaves 1280×720 for the window; a laptop screen at 200 % leaves less."""

@@ -168,7 +168,6 @@ def test_keeping_an_option_during_sizing_keeps_the_new_design(person):  # noqa: 
     assert option.configuration.clusters[0].nodes == nodes + 1
 
 
-@pytest.mark.thinned(only=("de",))
 @pytest.mark.parametrize("language", ["en", "de"])
 def test_the_rows_fit_a_small_screen_and_stay_in_place(person, language):  # noqa: F811
     person.session.set_language(language)

@@ -76,7 +76,6 @@ def _mask_values(text: str) -> str:
 
 
 @pytest.mark.slow
-@pytest.mark.thinned(first=1)
 @pytest.mark.parametrize("code", ["en", "de"])
 def test_guide_pictures_are_up_to_date(qapp: QApplication, theme: Theme, code: str) -> None:
     """Regenerate outdated pictures with ``python -m tests.support.ui.screenshots OUT --guide``."""
