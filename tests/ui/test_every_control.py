@@ -85,7 +85,7 @@ class ControlWalker:
             popup.close()
 
     def settle(self):
-        """Wait for what a control has started. Pricing every choice after each of them would take many times as long."""
+        """Wait for what a control has started. Pricing all choices each time would take many times as long."""
         self.person.wait_for_design()
         workers = self.person.window.findChildren(Worker)
         assert wait_while(lambda: any(isValid(worker) and worker.busy for worker in workers))
