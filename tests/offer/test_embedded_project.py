@@ -224,3 +224,15 @@ def test_a_draft_at_the_sellers_prices_opens_alike_without_their_catalogue():
     opened = Deal(embedded(deal))
     assert (machines(opened.hardware), opened.total) == (machines(deal.hardware), deal.total)
     assert opened.total != deal_of(12).total
+
+
+@pytest.mark.parametrize("stage", ["draft", "sent"])
+def test_a_part_that_the_reader_lacks_is_not_on_request_and_an_edit_reprices_nothing(stage):
+    sizer = own_price_sizer(1)
+    boot_devices = tuple(part.model_copy(update={"id": f"own-{part.id}"}) for part in sizer.catalogue.boot_devices)
+    sizer = replace(sizer, catalogue=sizer.catalogue.replaced({"boot_devices": boot_devices}))
+    deal = STAGES[stage](deal_of(12, sizer=sizer).type_server_price(15_000))
+    opened = Deal(embedded(deal))
+    assert (opened.total, opened.offer.draft) == (deal.total, deal.offer.draft)
+    assert [line.part for line in opened.design.bill if line.on_request] == []
+    assert opened.terms(valid_days=20).total == deal.total

@@ -61,7 +61,7 @@ def _as_printed(project: Project, offer: Offer, *, prints_budget: bool, is_sent:
     columns = () if offer.comparison is None else offer.comparison.columns
     compared = [column.evaluation for column in columns[1:] if column.evaluation is not None]
     printed = _with_printed_options(project, columns)
-    if not (is_sent or offer.assessment.catalogue_indicative or project.offer.package_price):
+    if not (offer.assessment.catalogue_indicative or project.offer.package_price):
         printed = printed.model_copy(update={"offer": with_listed_prices_fixed(printed.offer, offer)})
         printed = with_entered_currency(printed, offer.assessment.catalogue_currency or offer.currency)
     printed = _with_printed_terms(printed, items_of_offer(offer, compared), offer)

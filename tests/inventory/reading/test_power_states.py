@@ -31,6 +31,7 @@ def test_words_for_powered_off(tmp_path: Path, file_format: str) -> None:
     inventory = read(tmp_path, write_states(file_format, *states, "Beendet (Zuordnung aufgehoben)"))
     assert {guest.power for guest in inventory.guests} == {"off"}
     assert "power state" not in notes(inventory, "warning")
+    assert "unknown power state: 4" not in notes(inventory, "warning"), "no VM is reported twice"
 
 
 @pytest.mark.parametrize("file_format", FORMATS)

@@ -371,7 +371,8 @@ def _sent_bill(bill: Sequence[BillLine], revision: Revision) -> Iterator[BillLin
         )
         if sent.kind in ("text", "subtotal"):
             unit_net = line.unit_net
-        is_on_request = line.on_request and not unit_net
+        had_price = bool(unit_net) or (sent.terms is not None and not sent.terms.on_request)
+        is_on_request = line.on_request and not had_price
         yield replace(
             line,
             key=key,

@@ -149,7 +149,12 @@ def _ask_if_sizes_differ(
         Choice(sheet, Text("All disks of these VMs"), DISK_SHEET),
         Choice(sheet, Text("Leave it out"), IGNORED_SHEET),
     )
-    text = Text("“{sheet}” has other sizes than the list of VMs: what does it list?", sheet=sheet)
+    text = Text(
+        "“{sheet}” has disks of {listed:size} for VMs that have {own:size} in the list of VMs: what does it list?",
+        sheet=sheet,
+        listed=round(sum(listed_size for _, listed_size in pairs)),
+        own=round(sum(vm_size for vm_size, _ in pairs)),
+    )
     # Disks that are larger than their VM cannot be part of its size.
     is_blocking = names_disks(columns) and 2 * larger > len(pairs)
     columns.questions.append(Question(EXTRA_DISK_SHEET, text, choices, is_blocking))

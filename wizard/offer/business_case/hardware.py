@@ -54,8 +54,9 @@ def _assumed_hardware(inputs: CaseInputs) -> tuple[list[Payment], Text]:
     wait_months = inputs.whole("refresh_month")
     if early_net and wait_months:
         note = Text(
-            "If you stay, we assume that you buy the same {n:month|months} later. At the end, it then has {early}"
-            " more of its {life:month|months} of life left. We credit that share of {amount:number}, {what}.",
+            "If you stay, we assume that you buy hardware at the same price {n:month|months} later. At the end, it "
+            "then has {early} more of its {life:month|months} of life left. We credit that share of {amount:number}, "
+            "{what}.",
             what=Text("its price without a UPS") if inputs.has_backup_cost else Text("its price without backup or UPS"),
             n=wait_months,
             early=inputs.early_months,

@@ -19,7 +19,6 @@ _MIN_TYPICAL_MEMORY = 512 * MIB
 
 _Check = tuple[AuditLevel, Text, Callable[[VmRecord], bool]]
 _CHECKS: tuple[_Check, ...] = (
-    ("warning", Text("VMs with an unknown power state: {count}"), lambda record: record.power is None),
     (
         "warning",
         Text("suspended VMs: {count}; resume and shut them down before migration"),

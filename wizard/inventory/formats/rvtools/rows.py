@@ -25,6 +25,7 @@ from wizard.model.values.units import MIB
 from wizard.tables.columns.byte_sizes import MAX_BYTES
 from wizard.tables.columns.cells import FieldSheet, SheetRow, map_distinct, parse_bool
 from wizard.tables.columns.numbers import Number
+from wizard.tables.columns.remarks import is_blank
 from wizard.tables.columns.rows import RunningTotals, is_total_row
 
 # Normalised headings, preferred first. Until 4.1.2, RVTools wrote MB but meant MiB.
@@ -161,8 +162,10 @@ def read_vinfo_rows(sheet: FieldSheet, audit: ImportAudit) -> tuple[list[VmRecor
         audit.add("warning", "vInfo", Text("skipped: rows without a name ({count})", count=len(unnamed)), unnamed)
     _note_invalid_cells(sheet, audit)
     if unknown := {record.row for record in records if record.power is None and record.excluded is None}:
-        states = zip((number for number, _ in sheet.table.rows), sheet.texts("power"), strict=False)
-        note_unknown_power_states(((row, state) for row, state in states if row in unknown), "vInfo", audit)
+        states = dict(zip((number for number, _ in sheet.table.rows), sheet.texts("power"), strict=False))
+        note_unknown_power_states(((row, states.get(row, "")) for row in sorted(unknown)), "vInfo", audit)
+        if blank := [row for row in sorted(unknown) if is_blank(states.get(row, ""))]:
+            audit.add("warning", "vInfo", Text("VMs with an unknown power state: {count}", count=len(blank)), blank)
     return _deduplicate(records, audit), len(unnamed)
 
 
