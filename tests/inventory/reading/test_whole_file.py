@@ -132,12 +132,12 @@ def test_unambiguous_list_gives_the_right_totals(tmp_path: Path, files: Files) -
     [
         (
             {"a.csv": VMS, "b.csv": "VM;Drive;Size (GB)\ndb;D;800\ndb;E;200\n"},
-            "“b.csv” has other sizes",
+            "“b.csv” has disks of",
             [1600, 1060, 600],
         ),
         (
             {"a.csv": VMS.replace("Disk", "Boot disk"), "b.csv": "VM;Capacity (GB)\nweb;100\ndb;600\n"},
-            "“b.csv” has other sizes",
+            "“b.csv” has disks of",
             [1300, 700, 600],
         ),
         ("Name;vCPU;RAM GB;Disk GB;Status\nweb;2;4;60;Operational\ndb;6;32;540;Retired\n", "retired (db)", [60, 600]),

@@ -23,4 +23,4 @@ def test_dropped_workbook_asks_what_its_sheet_of_disks_lists(open_window, tmp_pa
     person.wait()
     assert is_review_dialog_open(person)
     (question,) = person.window.findChild(ImportReviewDialog).machines.open_questions
-    assert "“vDisks” has other sizes" in str(question.text)
+    assert "“vDisks” has disks of" in str(question.text)
