@@ -1,7 +1,7 @@
 """Recalculate workbooks with LibreOffice.
 
-Each workbook gets its own process, because a long-running instance that is given many files can hang. The slow step,
-creating the profile, happens once.
+Each workbook gets its own process, because a long-running instance that is given many files can hang. The profile is
+created once.
 """
 
 import subprocess
@@ -12,10 +12,17 @@ from tempfile import TemporaryDirectory
 
 from tests.support.heavy_tools import need_tool
 
-_ALWAYS_RECALCULATE = """<?xml version="1.0" encoding="UTF-8"?>
+_SETTINGS = """<?xml version="1.0" encoding="UTF-8"?>
 <oor:items xmlns:oor="http://openoffice.org/2001/registry">
 <item oor:path="/org.openoffice.Office.Calc/Formula/Load"><prop oor:name="OOXMLRecalcMode" oor:op="fuse">
-<value>0</value></prop></item></oor:items>"""
+<value>0</value></prop></item>
+<item oor:path="/org.openoffice.Setup/Product"><prop oor:name="ooSetupLastVersion" oor:op="fuse">
+<value>999.0</value></prop></item></oor:items>"""
+"""Recalculate on loading, and claim that a later version has run.
+
+After an upgrade, LibreOffice tests its graphics, which takes two thirds of a start. Without a window it never records
+its version, so it would do that every time.
+"""
 _MACROS = """<?xml version="1.0" encoding="UTF-8"?>
 <script:module xmlns:script="http://openoffice.org/2000/script" script:name="Module1" script:language="StarBasic">
 Sub EditRows(source, target, title, steps)
@@ -46,7 +53,7 @@ def _profile_directory() -> TemporaryDirectory[str]:
     home = TemporaryDirectory(prefix="office-")
     user = Path(home.name) / "user"
     user.mkdir()
-    (user / "registrymodifications.xcu").write_text(_ALWAYS_RECALCULATE, encoding="utf-8")
+    (user / "registrymodifications.xcu").write_text(_SETTINGS, encoding="utf-8")
     return home
 
 
