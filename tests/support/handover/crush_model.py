@@ -98,16 +98,22 @@ class PlacedPool:
         upmap = f"--upmap-deviation {deviation} --upmap-max 100 --upmap-active --save"
         _osdmaptool(self._map, "--upmap", folder / "upmap.txt", *upmap.split())
         self._pool = pool
+        classes = set(re.findall(r"step take \S+ class (\S+)", pool.steps))
+        self._of_other_classes = {n for n, osd in enumerate(osds) if classes and osd.device_class not in classes}
 
     def shares(self, lost=()):
         """Return the share of the pool's data on each OSD, once Ceph has rebuilt that of the lost ones."""
         state = shutil.copy(self._map, self._map.with_suffix(".after"))
         save = "--import-crush", self._map.with_suffix(".crush"), "--save"  # the tool saves only with such a change
-        for osd in lost:
+        # The tool marks out one OSD in each run, so those that the pool cannot use are left alone.
+        marked = [osd for osd in lost if osd not in self._of_other_classes]
+        for osd in marked[:-1]:
             _osdmaptool(state, "--mark-out", osd, *save)
-        if lost:
-            _osdmaptool(state, "--upmap-cleanup", self._map.with_suffix(".cleanup"), *save)
-        placements = re.findall(r"^1\.\w+\s+\[([\d,]*)\]", _osdmaptool(state, "--test-map-pgs-dump"), re.MULTILINE)
+        last_step = ()
+        if marked:
+            last_step = "--mark-out", marked[-1], "--upmap-cleanup", self._map.with_suffix(".cleanup")
+        dump = _osdmaptool(state, *last_step, "--test-map-pgs-dump")
+        placements = re.findall(r"^1\.\w+\s+\[([\d,]*)\]", dump, re.MULTILINE)
         assert len(placements) == self._pool.placement_groups
         counts = Counter(int(osd) for osds in placements for osd in filter(None, osds.split(",")))
         del counts[2**31 - 1]  # Ceph's mark for a chunk without a place
