@@ -15,7 +15,7 @@ mock_option() {
   while (($#)); do [[ $1 == "--$name" ]] && echo "$2"; shift; done
 }
 mock_list() {
-  local file a b c pool separator=
+  local file a b c pool status hastate separator=
   echo "["
   for file in "$STATE/$1"/*; do
     [[ -e $file ]] || continue
@@ -23,7 +23,13 @@ mock_list() {
     file=${file##*/} pool=
     [[ -e $STATE/pools/$file ]] && read -r pool <"$STATE/pools/$file"
     case $1 in
-    guests) echo "$separator{\"vmid\":$file,\"type\":\"$a\",\"node\":\"$b\",\"name\":\"x\",\"status\":\"$(mock_status "$file")\"$(mock_hastate "$file")${pool:+,\"pool\":\"$pool\"}}" ;;
+    guests)
+      # Only built-in commands, since a process for each VM would take most of a test's time.
+      status=stopped hastate=
+      [[ ! -e $STATE/running/$file ]] || status=running
+      [[ ! -e $STATE/hastate/$file ]] || read -r hastate <"$STATE/hastate/$file"
+      echo "$separator{\"vmid\":$file,\"type\":\"$a\",\"node\":\"$b\",\"name\":\"x\",\"status\":\"$status\"${hastate:+,\"hastate\":\"$hastate\"}${pool:+,\"pool\":\"$pool\"}}"
+      ;;
     jobs) echo "$separator{\"id\":\"$file\",\"target\":\"$a\"${b:+,\"disable\":1}}" ;;
     ha) echo "$separator{\"sid\":\"$file\",\"state\":\"${a:-started}\"}" ;;
     rules) echo "$separator{\"rule\":\"$file\",\"resources\":\"$c\"}" ;;
@@ -33,7 +39,6 @@ mock_list() {
   echo "]"
 }
 mock_status() { [[ -e $STATE/running/$1 ]] && echo running || echo stopped; }
-mock_hastate() { [[ ! -e $STATE/hastate/$1 ]] || echo ",\"hastate\":\"$(<"$STATE/hastate/$1")\""; }
 mock_task() {
   local type failing=
   [[ ! -e $STATE/fails/$1 ]] || failing=$(<"$STATE/fails/$1")
@@ -68,7 +73,7 @@ sleep() {
   done
 }
 mock_ha_status() {
-  local file id state age task
+  local file id node state age task
   echo "fencing $(mock_fencing | sed s/^arming/disarmed/)"
   for file in "$STATE"/ha/*; do
     [[ -e $file ]] || continue
@@ -77,7 +82,9 @@ mock_ha_status() {
     [[ ! -e $STATE/queue/$id ]] || read -r age task _ <"$STATE/queue/$id"
     [[ $task != start ]] || state=starting
     ((age < 10)) || [[ $task == start ]] || state=${task/stop/request_stop}
-    echo "service ${file##*/} ($(cut -d' ' -f2 "$STATE/guests/$id"), $state)"
+    node=
+    read -r _ node <"$STATE/guests/$id"
+    echo "service ${file##*/} ($node, $state)"
   done
 }
 pvesh() {
@@ -158,5 +165,5 @@ ha-manager() {
 }
 python3() { "$PYTHON" -S "$@"; }
 export -f mock_error mock_accept mock_option mock_list mock_rule pvesh pveum ha-manager python3
-export -f mock_status mock_hastate mock_task mock_request mock_fencing mock_ha_status mock_power_off
+export -f mock_status mock_task mock_request mock_fencing mock_ha_status mock_power_off
 export -f sleep poweroff hostname ceph timeout pvesm
