@@ -18,9 +18,8 @@ A project refers to the program's statements by key. This test replaces every te
 English labels instead, which ``persistence/earlier_keys.py`` translates. An unknown checksum accepts nothing.
 """
 
-import json
-import subprocess
-import sys
+from concurrent.futures import ProcessPoolExecutor
+from multiprocessing import get_context
 from pathlib import Path
 
 import pytest
@@ -29,7 +28,7 @@ from tests.support.days import DAY
 from tests.support.estates import inventory_of, vm
 from tests.support.features import SIZER, project_with
 from tests.support.inventory.imported_projects import draft_project
-from tests.support.reworded import stored_states
+from tests.support.reworded import reword_all_texts, sample_sentence, stored_states
 from tests.support.tender.links import link_to
 from wizard.choices.fixes.remedies import find_remedies
 from wizard.documents.proofs.collect import collect_proofs
@@ -88,31 +87,37 @@ def projects_of_today():
     yield draft_project(inventory_of([vm("erp", site="Hamburg"), vm("web", site="Lisbon")]))
 
 
-def check_reworded_states(paths):
+@pytest.fixture(scope="module")
+def reworded():
+    """Return a process in which every sentence is reworded."""
+    with ProcessPoolExecutor(1, get_context("spawn"), reword_all_texts) as process:
+        assert process.submit(sample_sentence).result() == "Bayl 2 abqrf~"
+        yield process
+
+
+def check_reworded_states(paths, reworded):
     """Check that rewording changes nothing that follows from these files, and return their states in order."""
-    command = [sys.executable, "-m", "tests.support.reworded", *paths]
-    reworded = json.loads(subprocess.run(command, cwd=DATA.parents[1], stdout=subprocess.PIPE, check=True).stdout)
-    assert reworded["sample"] == "Bayl 2 abqrf~"
-    for path in paths:
-        assert reworded["states"][str(path)] == stored_states(path), path
-    return [reworded["states"][str(path)] for path in paths]
+    all_states = list(reworded.map(stored_states, paths))
+    for path, states in zip(paths, all_states, strict=True):
+        assert states == stored_states(path), path
+    return all_states
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
     "folder", [DATA / "earlier_keys", *sorted(DATA.glob("releases/*/"))], ids=lambda path: path.name
 )
-def test_rewording_every_sentence_changes_nothing_that_an_earlier_release_stored(folder):
-    assert check_reworded_states(sorted(folder.glob("*.rackwright")))
+def test_rewording_every_sentence_changes_nothing_that_an_earlier_release_stored(folder, reworded):
+    assert check_reworded_states(sorted(folder.glob("*.rackwright")), reworded)
 
 
 @pytest.mark.slow
-def test_rewording_every_sentence_changes_nothing_that_is_stored(tmp_path):
+def test_rewording_every_sentence_changes_nothing_that_is_stored(tmp_path, reworded):
     own = []
     for number, project in enumerate(projects_of_today()):
         own.append(tmp_path / f"{number}.rackwright")
         write_project(project, own[-1])
-    *deals, (option,), (guided,), (imported,) = check_reworded_states(own)
+    *deals, (option,), (guided,), (imported,) = check_reworded_states(own, reworded)
     assert [states[0]["is_sent"] for states in deals] == [False, True] * len(DEALS)
     assert any(state["accepted"] for states in deals for state in states)
     for state in (state for states in deals for state in states):

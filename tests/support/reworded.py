@@ -1,14 +1,11 @@
 """Describe what is stored in project files, optionally with every sentence of the program worded differently.
 
-``python -m tests.support.reworded FILE …`` prints that as JSON. It needs its own process, because modules create texts
-on import. No translation matches a reworded template, so the German sentences change too.
+Rewording needs its own process, because modules create texts on import. No translation matches a reworded template, so
+the German sentences change too.
 """
 
 import codecs
-import json
 import re
-import sys
-from pathlib import Path
 
 from tests.support.days import DAY
 from wizard.model.values.text import StoredTemplate, Text
@@ -85,7 +82,5 @@ def stored_states(path):
     return [stored_state(each) for each in (project, *reopened)]
 
 
-if __name__ == "__main__":
-    reword_all_texts()
-    states = {name: stored_states(Path(name)) for name in sys.argv[1:]}
-    print(json.dumps({"sample": str(Text("Only {n:node|nodes}", n=2)), "states": states}))
+def sample_sentence():
+    return str(Text("Only {n:node|nodes}", n=2))
