@@ -133,7 +133,8 @@ def test_every_figure_links_to_its_calculation_or_source(path: Path) -> None:
 def test_links_are_written_to_the_pdf(code: str) -> None:
     path = next(path for path in EXAMPLES if path.stem == "small-company-ha")
     document = offer_document(detailed_offer(path), language(code))
-    figure_links = sum(link in document_anchors(document) for *_, link in document_figures(document))
+    anchors = document_anchors(document)
+    figure_links = sum(link in anchors for *_, link in document_figures(document))
     headings = sum(isinstance(block, Heading) for block in document.blocks)
     rules = sum(len(block.rules) for block in document.blocks if isinstance(block, Derivation))
     with pikepdf.open(io.BytesIO(pdf(detailed_offer(path), language(code), edition="complete"))) as file:

@@ -49,7 +49,8 @@ def test_sent_hardware_is_copied_unless_it_is_another_customers(feature):
     assert (offer.revision, offer.total_net) == ("A", original.total_net)
 
     copy = copy_offer(sent, ENGLISH, CopyChoice(), SIZER.size, DAY)
-    assert [trace for trace in TRACES if trace in project_text(copy)] == []
+    text = project_text(copy)
+    assert [trace for trace in TRACES if trace in text] == []
     offer = offer_of(copy)
     assert (offer.revision, offer.design.retained_nodes) == ("A", 0)
     assert bool(offer.design.blockers) == bool(original.design.blockers)

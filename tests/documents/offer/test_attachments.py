@@ -33,7 +33,7 @@ def test_the_annex_has_no_amount_even_with_its_calculations(feature):
     for name, content in files.items():
         text = " ".join(extract_all_texts(name, content))
         assert "Calculations" in text
-        assert not re.findall(r".{0,40}\bEUR\b", text)
+        assert not re.search(r"\bEUR\b", text)
         assert ENGLISH.money(offer.total_net) not in text
     assert not pikepdf.open(io.BytesIO(next(iter(files.values())))).attachments
 

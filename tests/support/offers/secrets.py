@@ -4,7 +4,7 @@ import io
 import re
 import zipfile
 from decimal import Decimal
-from functools import cache
+from functools import cache, lru_cache
 from pathlib import Path
 
 import openpyxl
@@ -84,6 +84,11 @@ def project_with_secrets():
 
 def extract_all_texts(name: str, content: bytes) -> list[str]:
     """Return the entire content of a file as a list of strings."""
+    return list(_extract_texts(content))
+
+
+@lru_cache(maxsize=32)  # Tests search the same files for several words.
+def _extract_texts(content: bytes) -> tuple[str, ...]:
     texts = [content.decode("latin-1")]
     if content[:2] == b"PK":
         texts += _extract_zip_texts(content)
@@ -91,7 +96,7 @@ def extract_all_texts(name: str, content: bytes) -> list[str]:
         texts += _extract_pdf_texts(content)
     else:
         texts.append(content.decode("utf-8", "replace"))
-    return texts
+    return tuple(texts)
 
 
 def _extract_zip_texts(content: bytes) -> list[str]:
@@ -103,7 +108,7 @@ def _extract_zip_texts(content: bytes) -> list[str]:
                 texts += _extract_zip_texts(package.read(info))
     if "word/document.xml" in texts or "ppt/presentation.xml" in texts:
         return texts
-    book = openpyxl.load_workbook(io.BytesIO(content), data_only=True)
+    book = openpyxl.load_workbook(io.BytesIO(content), read_only=True)
     texts += [str(vars(book.properties)), *(str(name.attr_text) for name in book.defined_names.values())]
     return texts
 
