@@ -25,6 +25,7 @@ They are checked in the offer, the bill of materials, the workbook and the slide
 """
 
 from decimal import Decimal
+from functools import cache
 
 import pytest
 
@@ -33,7 +34,7 @@ from tests.support.deals import deal_of, with_budget
 from tests.support.documents import condition_laws, limit_laws
 from tests.support.documents import document_laws as laws
 from tests.support.documents.ordinary_deals import customer_offer, ordinary_deal
-from tests.support.documents.passages import customer_files
+from tests.support.documents.passages import customer_files, paged_files
 from tests.support.documents.reading_round import write_deal
 from tests.support.features import HOST
 from tests.support.property_runs import example_count
@@ -112,6 +113,14 @@ def forget_the_manager(monkeypatch):
     monkeypatch.setattr(scope, "_excluded_setup", lambda facts: [])
 
 
+@cache
+def sound_branches():
+    """Return an offer and its files before any fault is planted."""
+    deal = deal_of(12, "branches", backup__wanted=False, availability__rpo_minutes=15, preferences__vendor="Dell")
+    offer = customer_offer(deal)
+    return offer, customer_files(offer, ENGLISH)
+
+
 @pytest.mark.parametrize(
     ("law", "plant"),
     [
@@ -125,9 +134,8 @@ def forget_the_manager(monkeypatch):
     ],
 )
 def test_each_law_notices_a_planted_fault(law, plant, monkeypatch):
-    deal = deal_of(12, "branches", backup__wanted=False, availability__rpo_minutes=15, preferences__vendor="Dell")
-    offer = customer_offer(deal)
-    assert list(law(offer, ENGLISH, customer_files(offer, ENGLISH))) == []
+    offer, files = sound_branches()
+    assert list(law(offer, ENGLISH, files)) == []
     plant(monkeypatch)
     assert list(law(offer, ENGLISH, customer_files(offer, ENGLISH)))
 
@@ -152,6 +160,19 @@ def forget_the_changed_conditions(monkeypatch):
     monkeypatch.setattr(revision_changes, "condition_pairs", lambda old, new: [])
 
 
+def revision_with_trade_offs(title):
+    """Return the arguments of a law of conditions. Offers are cached by their project, so each needs its own title."""
+    deal = deal_of(60, title=title, existing__servers=[{**HOST, "count": 3}], **WINDOWS)
+    with_budget(deal, 88).fit().send().answer({"workload.vcpus_per_core": 4})
+    offer = customer_offer(deal)
+    return deal, offer, ENGLISH, customer_files(offer, ENGLISH)
+
+
+@cache
+def sound_revision():
+    return revision_with_trade_offs("Sound")
+
+
 @pytest.mark.parametrize(
     ("law", "plant"),
     [
@@ -163,18 +184,9 @@ def forget_the_changed_conditions(monkeypatch):
     ],
 )
 def test_each_law_of_conditions_notices_a_planted_fault(law, plant, monkeypatch):
-    def violations():
-        # Offers are cached by their project, so each call needs its own.
-        deal = deal_of(60, title=f"{law.__name__} {len(runs)}", existing__servers=[{**HOST, "count": 3}], **WINDOWS)
-        with_budget(deal, 88).fit().send().answer({"workload.vcpus_per_core": 4})
-        offer = customer_offer(deal)
-        return list(law(deal, offer, ENGLISH, customer_files(offer, ENGLISH)))
-
-    runs = []
-    runs.append(violations())
+    assert list(law(*sound_revision())) == []
     plant(monkeypatch)
-    runs.append(violations())
-    assert [bool(found) for found in runs] == [False, True]
+    assert list(law(*revision_with_trade_offs(law.__name__)))
 
 
 def forget_the_backups_places(monkeypatch):
@@ -255,7 +267,7 @@ def test_each_law_of_limits_notices_a_planted_fault(law, features, answers, plan
         # Results are cached by their project, so each call needs its own.
         deal = deal_of(30, *features, title=title, **answers).terms(**WARRANTY)
         offer = customer_offer(deal)
-        return list(law(deal, offer, ENGLISH, customer_files(offer, ENGLISH)))
+        return list(law(deal, offer, ENGLISH, paged_files(offer, ENGLISH)))
 
     assert violations(f"{law.__name__} sound") == []
     plant(monkeypatch)

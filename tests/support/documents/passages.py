@@ -26,18 +26,22 @@ class Passage(NamedTuple):
 
 def customer_files(offer, language):
     """Return the passages of each file. The Word file has the blocks of the offer's PDF."""
+    files = paged_files(offer, language)
     language = regional(offer, language)
-    files = {}
-    for edition in ("offer", "bill"):
-        files[edition] = list(_block_passages(offer_document(offer, language, edition=edition).blocks, "front"))
-    files["workbook"] = list(_sheet_passages(file_content(offer, "xlsx", language, paper=Paper("offer"))))
-    files["slides"] = list(_slide_passages(offer_deck(offer, language, measure_label)))
-    return {name: [_plain(passage) for passage in passages] for name, passages in files.items()}
+    workbook = file_content(offer, "xlsx", language, paper=Paper("offer"))
+    files["workbook"] = list(map(_plain, _sheet_passages(workbook)))
+    files["slides"] = list(map(_plain, _slide_passages(offer_deck(offer, language, measure_label))))
+    return files
 
 
-def offer_passages(offer, language):
-    """Return the passages of the offer's PDF alone."""
-    blocks = offer_document(offer, language, edition="offer").blocks
+def paged_files(offer, language):
+    """Return the passages of the offer and of the bill of materials."""
+    return {edition: offer_passages(offer, regional(offer, language), edition) for edition in ("offer", "bill")}
+
+
+def offer_passages(offer, language, edition="offer"):
+    """Return the passages of one PDF alone."""
+    blocks = offer_document(offer, language, edition=edition).blocks
     return [_plain(passage) for passage in _block_passages(blocks, "front")]
 
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 from dataclasses import replace
+from functools import cache
 from typing import Any
 
 from tests.support.days import DAY
@@ -49,7 +50,12 @@ LETTERHEAD = Brand(letterhead=("Fiktiv Systemhaus GmbH",) * 6)
 def example_offer(name: str, **overrides: Any) -> Offer:
     """Build the offer for a deal with some top-level fields overridden."""
     data = json.loads((DEALS / f"{name}.json").read_text(encoding="utf-8"))
-    project = Project.model_validate(data | overrides)
+    return _full_offer(Project.model_validate(data | overrides).model_dump_json())
+
+
+@cache
+def _full_offer(project_json: str) -> Offer:
+    project = Project.model_validate_json(project_json)
     size = bundled_sizer().size
     return build_full_offer(project, size(project, DAY), size, on=DAY)
 
