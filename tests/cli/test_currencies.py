@@ -8,11 +8,12 @@ from openpyxl import load_workbook
 from pypdfium2 import PdfDocument
 
 from tests.support.days import DAY
-from tests.support.features import project_with
+from tests.support.features import project_data
 from tests.support.prices.makers import mixed_rows, write_list
 from wizard import cli
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.inputs.answers import with_answer
+from wizard.model.inputs.project import Project
 from wizard.model.values.exchange import MissingRateFault
 from wizard.offer.items.position_edits import add_position, change_terms
 from wizard.persistence.catalogues import read_catalogue
@@ -30,9 +31,9 @@ def run(tmp_path, monkeypatch):
 @pytest.mark.slow
 def test_a_sent_offer_states_its_rate_and_keeps_it(run, capsys):
     write_list(Path("list.csv"), mixed_rows(), "GBP")
-    project = add_position(
-        change_terms(project_with(), mode="binding", warranty="3 years, next day"), "Delivery", unit_net=100
-    )
+    project = Project.model_validate(project_data((), guests=6))
+    project = change_terms(project, mode="binding", warranty="3 years, next day")
+    project = add_position(project, "Delivery", unit_net=100)
     # The list has no hard disks, so the backup server would be an example.
     write_project(with_answer(project, "preferences.only_own_parts", True), Path("p.json"))
     assert run("prices list.csv --out own.json --use --markup 25 --accept --confirm-subscriptions") == 0

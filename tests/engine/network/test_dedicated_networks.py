@@ -25,10 +25,9 @@ def backup_cable_targets(design, device):
 
 @pytest.mark.slow
 def test_nodes_and_backup_server_share_the_new_switches():
-    before, after = (
-        size_example("vmware-replacement", {**answers, **SLOW_VM_PORTS, "backup.offsite": "one-way"})
-        for answers in (SLOW_SWITCHES, DEDICATED_NETWORKS)
-    )
+    common = {**SLOW_VM_PORTS, "backup.offsite": "one-way", "budget.net": None}
+    before = size_example("vmware-replacement", SLOW_SWITCHES | common)
+    after = size_example("vmware-replacement", DEDICATED_NETWORKS | common)
     assert backup_cable_targets(before, "backup") == backup_cable_targets(after, "backup-2") == {"lan"}
     assert backup_cable_targets(after, "backup-1") == backup_cable_targets(after, "node") != {"lan"}
     assert (before.backup.gbps, after.backup.gbps) == (1, 10)
