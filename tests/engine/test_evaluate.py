@@ -12,7 +12,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from tests.support.days import DAY
-from tests.support.engine.projects import group, make_context, make_project
+from tests.support.engine.projects import assess_topologies, group, make_context, make_project
 from tests.support.engine.strategies import EXISTING_STORAGE, RULES, SMALL_CATALOGUE, groups, property_settings
 from tests.support.findings.edited_hardware import (
     BACKUP,
@@ -156,7 +156,7 @@ def problems_of(design):
 @given(guests=st.lists(groups, min_size=1, max_size=2), archive=st.integers(0, 1), seed=st.integers(0, 99))
 def test_proposed_designs_survive_saving_and_changes_of_ownership(situation, guests, archive, seed):
     project = random_project(guests, SITUATIONS[situation], archive)
-    assessment = assess(project, SMALL_CATALOGUE, RULES, DAY)
+    assessment = assess_topologies(project, SMALL_CATALOGUE, RULES, DAY)
     context = make_context(project, SMALL_CATALOGUE)
     draw = random.Random(seed)
     prices = OfferPrices(project.offer, SMALL_CATALOGUE.currency)
@@ -193,7 +193,7 @@ def test_proposed_designs_survive_saving_and_changes_of_ownership(situation, gue
 @few_examples
 @given(guests=st.lists(groups, min_size=1, max_size=2), other=st.sampled_from(SITUATIONS), seed=st.integers(0, 999))
 def test_any_counts_under_any_requirements_are_evaluated_or_refused(situation, guests, other, seed):
-    proposals = assess(random_project([group()], SITUATIONS[situation], 1), SMALL_CATALOGUE, RULES, DAY)
+    proposals = assess_topologies(random_project([group()], SITUATIONS[situation], 1), SMALL_CATALOGUE, RULES, DAY)
     context = make_context(random_project(guests, other, seed % 2), SMALL_CATALOGUE)
     draw = random.Random(seed)
 

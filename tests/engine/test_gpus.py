@@ -172,7 +172,8 @@ def test_a_fix_adds_the_missing_cards():
 
 def test_the_row_changes_the_model_and_its_number():
     editor = HardwareEditor(project_of(CAD), None, WHOLE_PROJECT, SIZER, DAY)
-    assert gpu_lines(SIZER.size(editor.set("gpu", "gpu-l40s").project, DAY).chosen)[0][:2] == ("gpu-l40s", 3)
+    design = SIZER.size(editor.set("gpu", "gpu-l40s").project, DAY, depth="offered").chosen
+    assert gpu_lines(design)[0][:2] == ("gpu-l40s", 3)
     for card in ("gpu-a16", "gpu-rtx-pro-6000"):
         with pytest.raises(InputFault):
             editor.set("gpu", card)
@@ -191,7 +192,7 @@ def test_the_cards_in_a_makers_quote_are_not_bought_again():
     server_quote = quote(count=3, contents=rows)
     parts = {row.text: sketch_content(row.text, server_quote.name, SIZER.catalogue) for row in server_quote.contents}
     server = ConfiguredServer(server_quote, sketch_chassis(server_quote, parts, SIZER.catalogue), parts)
-    design = SIZER.size(with_quoted_nodes(project_of(CAD, pins={}), server, SIZER, DAY), DAY).chosen
+    design = SIZER.size(with_quoted_nodes(project_of(CAD, pins={}), server, SIZER, DAY), DAY, depth="offered").chosen
     assert (design.blockers, design.gpu.cards) == ((), 6)
     assert [line[0] for line in gpu_lines(design)] == ["nvidia-vgpu-vws"]
 
@@ -215,14 +216,14 @@ def test_cards_and_limits_pass_through_the_part_form(group, part):
 @pytest.mark.slow
 def test_the_drill_restarts_only_as_many_vms_as_have_a_gpu():
     project = project_of(CAD | {"memory": "4 GiB"}, INFERENCE)
-    drill = build_drill(project, SIZER.size(project, DAY).chosen)
+    drill = build_drill(project, SIZER.size(project, DAY, depth="offered").chosen)
     assert (drill.simulate([]).state, drill.simulate(["node-1"]).down_names) == ("runs", ("Inference",))
     project = project_of(
         CAD | {"memory": "4 GiB"},
         availability={"node_failures": 1},
         pins=THREE_NODES | {"topology": "cluster-shared", "max_nodes_per_site": 5, "nodes_per_site": 5},
     )
-    drill = build_drill(project, SIZER.size(project, DAY).chosen)
+    drill = build_drill(project, SIZER.size(project, DAY, depth="offered").chosen)
     assert (drill.simulate(["node-1"]).guests.down, drill.simulate(["node-4", "node-5"]).guests.down) == (0, 3)
 
 
@@ -233,7 +234,7 @@ def test_a_sent_offer_keeps_its_cards_and_hands_them_over():
     sent = Project.model_validate_json(
         freeze_revision(project, replace(offer, sendable=True), ENGLISH).model_dump_json()
     )
-    assert SIZER.size(sent, DAY).chosen.gpu == offer.design.gpu
+    assert SIZER.size(sent, DAY, depth="offered").chosen.gpu == offer.design.gpu
     runbook = handover_text_files(plan_for(sent), ENGLISH)["runbook.md"]
     for words in ("--id gpu-8g --mdev 1", "--id gpu-card", "--hostpci0 mapping=gpu-card", "--max_relocate 2"):
         assert words in runbook
@@ -267,7 +268,7 @@ def test_a_binding_offer_asks_for_the_price_of_a_card():
     assert any("NVIDIA L4" in remark.text.render(ENGLISH) for remark in offer.remarks)
     own = priced.parts["gpu-l40s"].at(Decimal(9000))
     catalogue = catalogue.replaced({"gpus": (examples.parts["gpu-l4"], own)})
-    assert replace(SIZER, catalogue=catalogue).size(project, DAY).chosen.gpu.part == "gpu-l40s"
+    assert replace(SIZER, catalogue=catalogue).size(project, DAY, depth="offered").chosen.gpu.part == "gpu-l40s"
 
 
 def test_desktop_presets_are_ordinary_groups():

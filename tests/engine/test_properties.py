@@ -9,7 +9,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from tests.support.days import DAY
-from tests.support.engine.projects import group, make_context, make_project
+from tests.support.engine.projects import assess_topologies, group, make_context, make_project
 from tests.support.engine.strategies import (
     EXISTING_STORAGE,
     MONOTONIC_RULES,
@@ -19,7 +19,6 @@ from tests.support.engine.strategies import (
     property_settings,
     recommended_price,
 )
-from wizard.engine.assess import assess
 from wizard.engine.capacity import ceph, zfs
 from wizard.engine.part_search.cheapest import find_cheapest_design
 from wizard.engine.part_search.cpu_and_memory_selection import find_unplaced_guest
@@ -155,7 +154,7 @@ def test_more_is_never_cheaper(chosen, situation, which, field, factor):
 def test_a_larger_budget_never_fits_less(chosen, situation, euros):
     """A larger budget relaxes no more rules, and prices depend on the budget only through the relaxed rules."""
     tight, loose = (
-        assess(build_project(chosen, situation, budget={"net": f"{net}.00"}), SMALL_CATALOGUE, RULES, DAY)
+        assess_topologies(build_project(chosen, situation, budget={"net": f"{net}.00"}), SMALL_CATALOGUE, RULES, DAY)
         for net in (euros, euros + 10_000)
     )
     tight_rules, loose_rules = (
@@ -177,7 +176,9 @@ def test_a_larger_budget_never_fits_less(chosen, situation, euros):
 @given(chosen=st.lists(groups, min_size=1, max_size=3), situation=situations, days=st.integers(0, 900))
 def test_the_day_changes_no_price(chosen, situation, days):
     project = build_project(chosen, situation)
-    first, later = (assess(project, SMALL_CATALOGUE, RULES, DAY + timedelta(days=offset)) for offset in (0, days))
+    first, later = (
+        assess_topologies(project, SMALL_CATALOGUE, RULES, DAY + timedelta(days=offset)) for offset in (0, days)
+    )
     assert first.recommended == later.recommended
     assert [judged.design and judged.design.price for judged in first.topologies] == [
         judged.design and judged.design.price for judged in later.topologies
@@ -199,7 +200,7 @@ def test_splitting_a_group_does_not_change_the_design(chosen, situation, growth,
 
     def design_summary(*guests):
         growing = {"groups": list(guests), "growth_percent_per_year": growth, "years": 3}
-        best = assess(make_project(workload=growing, **situation), SMALL_CATALOGUE, RULES, DAY).best
+        best = assess_topologies(make_project(workload=growing, **situation), SMALL_CATALOGUE, RULES, DAY).best
         return None if best is None else (best.id, best.design.nodes, best.design.compute, best.design.price)
 
     # The rows go at both ends, as when a user later adds guests of an existing size.

@@ -4,9 +4,8 @@ import pytest
 
 from tests.support.days import DAY
 from tests.support.engine.designs import design_for
-from tests.support.engine.projects import group, make_project
+from tests.support.engine.projects import assess_topologies, group, make_project
 from tests.support.sentences import sentence_templates, uncovered_templates
-from wizard.engine.assess import assess
 from wizard.engine.availability import node_recovery
 from wizard.model.parts.topology import Topology
 from wizard.model.values.judgement import Verdict
@@ -21,7 +20,7 @@ def test_single_node_fits_exactly_at_its_recovery_time(catalogue, rules):
 
     def judge_single_node(rto):
         project = make_project(**LARGE, availability={"ha": False, "rto_minutes": rto})
-        return assess(project, catalogue, rules, DAY).judged(Topology.SINGLE_ZFS)
+        return assess_topologies(project, catalogue, rules, DAY).judged(Topology.SINGLE_ZFS)
 
     recovery_minutes = judge_single_node(100_000).design.recovery.rto_minutes
     assert recovery_minutes > rules("recovery.repair_minutes")
@@ -34,12 +33,12 @@ def test_single_node_fits_exactly_at_its_recovery_time(catalogue, rules):
 
 @pytest.mark.slow
 def test_no_restart_is_promised_without_spare_capacity(catalogue, rules):
-    assessment = assess(make_project(availability={"ha": True, "node_failures": 0}), catalogue, rules, DAY)
+    assessment = assess_topologies(make_project(availability={"ha": True, "node_failures": 0}), catalogue, rules, DAY)
     recovery = assessment.judged(Topology.HCI_CEPH).design.recovery
     assert recovery.rto_minutes == rules("recovery.repair_minutes")
     assert "No node has spare capacity" in str(recovery.text)
     project = make_project(availability={"ha": True, "node_failures": 0, "rto_minutes": 5})
-    assessment = assess(project, catalogue, rules, DAY)
+    assessment = assess_topologies(project, catalogue, rules, DAY)
     assert assessment.recommended is None
     assert all(judged.verdict is Verdict.EXCLUDED for judged in assessment.topologies)
 
@@ -59,7 +58,7 @@ def test_surviving_site_loss_requires_guests_that_restart(catalogue, rules):
             workload={"groups": [group(**bound)], "years": 0},
             backup={"wanted": True},
         )
-        assessment = assess(project, catalogue, rules, DAY)
+        assessment = assess_topologies(project, catalogue, rules, DAY)
         stretch = assessment.judged(Topology.STRETCH_CEPH)
         assert (stretch.design is not None) is bool(survives)
         if stretch.design is not None:
@@ -80,7 +79,7 @@ def test_restore_is_limited_by_network_speed(sites, catalogue, rules):
         project = make_project(
             **LARGE, sites=sites, existing={"quorum_host": True, "switch_gbps": gbps}, preferences={"vm_gbps": gbps}
         )
-        return assess(project, catalogue, rules, DAY).best.design.backup.restore_all_minutes
+        return assess_topologies(project, catalogue, rules, DAY).best.design.backup.restore_all_minutes
 
     assert restore_minutes(1) > 2 * restore_minutes(10)
 
@@ -92,7 +91,7 @@ def test_restore_is_limited_by_target_drive_speed(catalogue, rules):
     project = make_project(**LARGE, availability={"ha": False}, preferences={"drive": "ssd-sata-ri-3.84tb"})
     times = {}
     for name, offered in (("as it is", catalogue), ("slow", catalogue.model_copy(update={"drives": slow}))):
-        design = assess(project, offered, rules, DAY).judged(Topology.SINGLE_ZFS).design
+        design = assess_topologies(project, offered, rules, DAY).judged(Topology.SINGLE_ZFS).design
         times[name] = design.recovery.rto_minutes
         assert design.backup.restore_all_minutes == times[name] - rules("recovery.repair_minutes")
         mirrors = design.nodes[0].drives[1].count // 2
@@ -105,7 +104,7 @@ def test_small_budget_does_not_hide_an_unmet_requirement(catalogue, rules):
     """Two sites alone need a manual restore; this is reported within budget, over budget and when pinned."""
     parts = {"sites": THREE_SITES[:2], "availability": {"survive_site_loss": True}, "backup": {"wanted": True}}
     for overrides in ({}, {"budget": {"net": "1000.00"}}, {"preferences": {"topology": "fleet"}}):
-        assessment = assess(make_project(**parts, **overrides), catalogue, rules, DAY)
+        assessment = assess_topologies(make_project(**parts, **overrides), catalogue, rules, DAY)
         assert assessment.recommended is Topology.FLEET
         assert "manually" in str(assessment.recommendation)
         assert ("over budget" in str(assessment.recommendation)) == ("budget" in overrides)
@@ -118,7 +117,7 @@ def test_a_budget_is_named_only_where_it_is_exceeded(catalogue, rules):
         ({"budget": {"net": "900000.00"}}, False),
         ({"budget": {"net": "9.00"}}, True),
     ):
-        assessment = assess(make_project(**overrides), catalogue, rules, DAY)
+        assessment = assess_topologies(make_project(**overrides), catalogue, rules, DAY)
         assert ("budget" in str(assessment.recommendation)) is named
 
 

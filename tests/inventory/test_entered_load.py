@@ -156,7 +156,7 @@ CHANGES = {
 @pytest.mark.slow
 def test_a_changed_field_changes_the_demand_or_the_verdict_or_says_that_it_is_not_used():
     def outcome(project):
-        assessment = SIZER.size(project, DAY)
+        assessment = SIZER.size(project, DAY, depth="offered")
         return assessment.demand, assessment.existing.lasting
 
     project = api.change_project(as_used(estate(hosts(40))), {"workload.growth_percent_per_year": 5})

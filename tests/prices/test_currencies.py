@@ -169,7 +169,7 @@ def test_example_prices_at_a_rate_give_the_euro_design_at_converted_prices(featu
 @pytest.mark.slow
 def test_a_configured_server_needs_no_rate_for_the_proposals_that_it_replaces():
     project = change_terms(project_with("configured"), mode="binding")
-    bill = Sizer(BUNDLED, RULES).size(project, DAY).chosen.bill
+    bill = Sizer(BUNDLED, RULES).size(project, DAY, depth="offered").chosen.bill
     rows = "".join(f"{part};1000\n" for part in {line.part for line in bill} & BUNDLED.parts.keys())
     catalogue = import_text(f"Part;Selling price\n{rows}", currency="USD", confirmed=tuple(BUNDLED.parts)).catalogue
     assessment = Sizer(catalogue, RULES).size(project, DAY)

@@ -45,7 +45,7 @@ def one_maker(maker, without=()):
 
 
 def chosen(project, sizer=None):
-    return (sizer or mixed_sizer()).size(project, DAY).chosen
+    return (sizer or mixed_sizer()).size(project, DAY, depth="offered").chosen
 
 
 def makers_in(machine):

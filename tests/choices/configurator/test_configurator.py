@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.support.offers.configurator import example, size, total
+from tests.support.offers.configurator import chosen_design, example, size, total
 from wizard.choices.configurator.pin_scope import PinScope, with_pins
 from wizard.choices.configurator.rows import HARDWARE_ROWS, design_values, editable_pins, shown_site
 from wizard.choices.configurator.tabs import design_tabs
@@ -22,7 +22,7 @@ def test_every_hardware_pin_is_in_exactly_one_row():
 @pytest.mark.parametrize("name", ["vmware-replacement", "small-company-ha", "branch-office"])
 def test_pinning_any_shown_value_keeps_the_price(name):
     project = example(name)
-    values = design_values(size(project).chosen)
+    values = design_values(chosen_design(project))
     assert {"topology", "nodes_per_site", "cpu", "memory_per_node"} <= values.keys()
     assert {pin: total(with_pins(project, {pin: value})) for pin, value in values.items()} == dict.fromkeys(
         values, total(project)
@@ -46,7 +46,7 @@ def test_changing_a_selected_option_leaves_the_option_as_it_was():
     project = example(nodes_per_site=6)
     kept = keep_option(project, size(project).chosen, "Six")
     changed = with_pins(kept, {"nodes_per_site": 7})
-    assert design_values(size(changed).chosen)["nodes_per_site"] == 7
+    assert design_values(chosen_design(changed))["nodes_per_site"] == 7
     assert changed.options == kept.options
     assert [tab.key for tab in design_tabs(changed, size(changed)) if tab.is_offered] == ["current"]
 

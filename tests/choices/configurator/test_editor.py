@@ -3,7 +3,17 @@
 import pytest
 
 from tests.support.days import DAY
-from tests.support.offers.configurator import EXAMPLES, after, editor, example, opened, size, total, values_of
+from tests.support.offers.configurator import (
+    EXAMPLES,
+    after,
+    chosen_design,
+    editor,
+    example,
+    opened,
+    size,
+    total,
+    values_of,
+)
 from wizard.choices.alternatives.topology_prices import price_topology
 from wizard.choices.configurator.editor import HardwareEditor
 from wizard.choices.configurator.pin_scope import PinScope
@@ -30,7 +40,7 @@ ROW_OF = {pin: row.key for row in HARDWARE_ROWS for pin in row.pins}
 
 def check_change(project, design, scope, pin, state):
     """Check that only the row of the pin and the marked rows differ, and only at that site."""
-    changed = size(state.project).chosen
+    changed = chosen_design(state.project)
     before = design_values(design, scope)
     now = design_values(changed, scope)
     assert now == state.values

@@ -5,7 +5,7 @@ from datetime import date
 import pytest
 
 from tests.support.days import DAY
-from tests.support.offers.configurator import after, editor, example, opened, size, total, values_of
+from tests.support.offers.configurator import after, chosen_design, editor, example, opened, size, total, values_of
 from tests.support.offers.sent_examples import sent_project
 from wizard.choices.configurator.editor import HardwareEditor
 from wizard.choices.configurator.pin_scope import PinScope
@@ -55,11 +55,11 @@ def test_automatic_returns_to_the_design_of_the_standards_tab():
 )
 def test_a_blocker_after_more_vms_has_a_priced_fix_that_keeps_the_servers(name, pin):
     project = with_more_vms(own(name, pin), 2)
-    assert size(project).chosen.blockers
+    assert chosen_design(project).blockers
     fixes = prices_of(project).fixes
     assert fixes
     for fix in fixes:
-        assert not size(fix.project).chosen.blockers
+        assert not chosen_design(fix.project).blockers
         assert fix.difference_net == total(fix.project) - total(project)
         assert values_of(fix.project)["topology"] == values_of(project)["topology"]
     assert values_of(project)["platform"] in [values_of(fix.project)["platform"] for fix in fixes]

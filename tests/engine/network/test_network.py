@@ -8,8 +8,7 @@ import pytest
 from tests.support.days import DAY
 from tests.support.engine.designs import design_for, design_from_catalogue, design_without_standard
 from tests.support.engine.handful import catalogue_without_onboard_ports, minimal_catalogue
-from tests.support.engine.projects import group, make_context, make_project
-from wizard.engine.assess import assess
+from tests.support.engine.projects import assess_topologies, group, make_context, make_project
 from wizard.engine.cluster.shape import StorageKind
 from wizard.engine.part_search.search_cache import SearchCache
 from wizard.engine.part_search.tie_breaker import cheapest_tie_breaker
@@ -29,7 +28,7 @@ def existing_storage(kind):
 
 
 def assess_project(catalogue, rules, **parts):
-    return assess(make_project(**parts), catalogue, rules, DAY)
+    return assess_topologies(make_project(**parts), catalogue, rules, DAY)
 
 
 @pytest.mark.parametrize(

@@ -6,10 +6,9 @@ from dataclasses import replace
 import pytest
 
 from tests.support.days import DAY
-from tests.support.engine.projects import group, make_project
+from tests.support.engine.projects import assess_topologies, group, make_project
 from tests.support.engine.random_pins import broken_pins, random_project
 from tests.support.solver.choices import TWO_SITES
-from wizard.engine.assess import assess
 from wizard.model.inputs.project import Project
 from wizard.model.parts.topology import Topology
 from wizard.model.values.faults import InputFault
@@ -24,7 +23,7 @@ BACKUP = {"backup": {"wanted": True}}
 def size(catalogue, rules):
     def size_with(pins, parts=catalogue, **fields):
         project = make_project(preferences=pins, **fields)
-        assessment = assess(project, parts, rules, DAY)
+        assessment = assess_topologies(project, parts, rules, DAY)
         assert broken_pins(project.preferences, assessment.chosen.configuration) == []
         return assessment
 
@@ -199,14 +198,16 @@ def test_the_new_nodes_of_an_extension_keep_the_pins(catalogue, rules):
         existing={"servers": [servers], "keep_nodes": True, "way": "nodes", "topology": "hci-ceph"},
         preferences={"sockets": 2, "vendor": "lenovo", "memory_per_node": "768 GiB", "drive_kind": "nvme"},
     )
-    (cluster,) = assess(project, catalogue, rules, DAY).chosen.configuration.clusters
+    (cluster,) = assess_topologies(project, catalogue, rules, DAY).chosen.configuration.clusters
     (new,) = (nodes for nodes in cluster.groups if not nodes.owned)
     assert (new.sockets, new.chassis.part.vendor, new.memory_bytes) == (2, "Lenovo", 768 * GIB)
     assert new.pools[0].drives[0].part.kind == "nvme"
 
 
 def without_vms(catalogue, rules, **fields):
-    return assess(Project.model_validate({"format": "rackwright-project/1", **fields}), catalogue, rules, DAY)
+    return assess_topologies(
+        Project.model_validate({"format": "rackwright-project/1", **fields}), catalogue, rules, DAY
+    )
 
 
 @pytest.mark.parametrize("drive", ["ssd-nvme-ri-3.84tb", "hdd-20tb"])
@@ -239,7 +240,7 @@ def test_a_project_needs_vms_or_hardware(catalogue, rules):
 @pytest.mark.parametrize("seed", range(60))
 def test_random_pins_are_kept_and_blockers_have_figures(catalogue, rules, seed):
     project = random_project(seed, catalogue)
-    assessment = assess(project, catalogue, rules, DAY)
+    assessment = assess_topologies(project, catalogue, rules, DAY)
     design = assessment.chosen
     topology = project.preferences.topology
     if design is None:

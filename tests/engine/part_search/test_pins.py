@@ -5,15 +5,14 @@ from dataclasses import replace
 import pytest
 
 from tests.support.days import DAY
-from tests.support.engine.projects import group, make_project
+from tests.support.engine.projects import assess_topologies, group, make_project
 from tests.support.engine.topology_projects import SAN, TWO_SITES
-from wizard.engine.assess import assess
 from wizard.model.parts.topology import Topology
 from wizard.model.values.judgement import Verdict
 
 
 def assess_with_pins(catalogue, rules, preferences, **parts):
-    return assess(make_project(preferences=preferences, **parts), catalogue, rules, DAY)
+    return assess_topologies(make_project(preferences=preferences, **parts), catalogue, rules, DAY)
 
 
 def compute_nodes(assessment, topology):

@@ -2,9 +2,10 @@
 
 from dataclasses import replace
 from functools import cache
+from unittest.mock import patch
 
 from tests.support.days import DAY
-from wizard.engine.assess import ProjectSizing
+from wizard.engine.assess import ProjectSizing, assess
 from wizard.engine.calculation.ledger import Ledger
 from wizard.engine.cluster.shape import Shape, StorageKind
 from wizard.engine.requirements.context import Context
@@ -33,6 +34,12 @@ def make_project(**parts) -> Project:
 def assess_offered(project, catalogue, rules, on):
     """Return what the window shows first: no losing topologies and no saving hints, at a fraction of the work."""
     return ProjectSizing(project, catalogue, rules, on, design_net_total, None).assess("offered")
+
+
+def assess_topologies(project, catalogue, rules, on):
+    """Return every topology's design without the saving hints, each of which sizes the project again."""
+    with patch("wizard.engine.assess.with_saving_hints", lambda pricer, rules: pricer.assessment):
+        return assess(project, catalogue, rules, on)
 
 
 def group(**parts) -> dict:

@@ -4,9 +4,8 @@ from hypothesis import HealthCheck, settings
 from hypothesis import strategies as st
 
 from tests.support.days import DAY
-from tests.support.engine.projects import group, small_catalogue
+from tests.support.engine.projects import assess_offered, group, small_catalogue
 from tests.support.property_runs import EXAMPLES_OVERRIDE, example_count
-from wizard.engine.assess import assess
 from wizard.persistence.rulebook import bundled_rulebook
 
 property_settings = settings(
@@ -32,5 +31,5 @@ EXISTING_STORAGE = [{"kind": "fc", "usable": "200 TiB", "redundant": True}]
 
 
 def recommended_price(project):
-    best = assess(project, SMALL_CATALOGUE, RULES, DAY).best
+    best = assess_offered(project, SMALL_CATALOGUE, RULES, DAY).best
     return None if best is None else best.design.price.total_net

@@ -22,18 +22,23 @@ def size(project, on=DAY, **options):
     return bundled_sizer().size(project, on, **options)
 
 
+def chosen_design(project):
+    """Return the design alone, without the search for others beside it."""
+    return size(project, depth="design").chosen
+
+
 def total(project):
-    return size(project).offer_total_net
+    return size(project, depth="design").offer_total_net
 
 
 @cache
 def opened(name):
     project = read_project(EXAMPLES / f"{name}.json")
-    return project, size(project).chosen
+    return project, size(project, depth="offered").chosen
 
 
 def editor(project, site=None, last=None):
-    design = size(project).chosen
+    design = size(project, depth="offered").chosen
     return HardwareEditor(project, design, PinScope.of(design, site), bundled_sizer(), DAY, last)
 
 
@@ -42,5 +47,5 @@ def after(state, site=None):
 
 
 def values_of(project, site=None):
-    design = size(project).chosen
+    design = chosen_design(project)
     return design_values(design, PinScope.of(design, site))
