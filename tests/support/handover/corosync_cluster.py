@@ -115,7 +115,9 @@ def main(folder, case):
         node.start("corosync", "-f", "-c", conf)
     if QNETD in machines:
         machines[QNETD].start("corosync-qnetd", "-f", "-s", "off")
-        assert wait_for(lambda: all("Nodes:" in node.status() for node in nodes))
+        # As in a real setup, the cluster forms first. Corosync can abort if a QDevice registers while a node joins.
+        all_nodes = re.compile(rf"Nodes:\s+{len(nodes)}\b")
+        assert wait_for(lambda: all(all_nodes.search(node.status()) for node in nodes), 1), "the nodes did not join"
         for node in nodes:
             node.start("corosync-qdevice", "-f")
     all_votes = re.compile(rf"Total votes:\s+{len(machines)}\b")
