@@ -52,7 +52,7 @@ CHECKPOINTS = ["VM Name|Checkpoint Name|Size (MB)|Processor Count|Memory Startup
 @pytest.mark.parametrize("tool", VM_SHEETS)
 def test_sheets_beside_an_export_are_found_by_their_headings(tool: str) -> None:
     sheets = {"vInfo": VM_SHEETS[tool], **OTHER_SHEETS}
-    with pytest.raises(OpenQuestions, match="“Export 2” has disks of 754.GiB for VMs that have 100.GiB"):
+    with pytest.raises(OpenQuestions, match=r"“Export 2” has disks of 754\sGiB for VMs that have 100\sGiB"):
         import_sheets(sheets)
     inventory = import_sheets(sheets, disk_sheet="Export 2")
     assert (inventory.files[0].format, inventory.totals.provisioned_bytes) == (tool, 754 * GIB)
