@@ -102,7 +102,7 @@ def test_the_standards_keep_their_places(person, language):  # noqa: F811
     first = places()
     for name in ("plus-memory_per_node", "design-economy"):
         person.click(person.found(QPushButton, name))
-        person.wait()
+        person.wait_for_design()
         assert places() == first
         wait_for_prices(person)
         assert places() == first

@@ -187,7 +187,7 @@ def test_the_rows_fit_a_small_screen_and_stay_in_place(person, language):  # noq
             assert all(viewport.rect().contains(area(one)) for one in (page.price, page.load, page.picture)), name
             assert not [field.combo.displayed_text() for field in fields.values() if is_cut_off(field)]
             fields[pin].plus_button.click()
-            person.wait()
+            person.wait_for_design()
             assert list(map(area, buttons)) == places, name
             wait_for_prices(person)
             assert list(map(area, buttons)) == places, name
@@ -198,7 +198,9 @@ def test_a_project_does_not_show_the_upgrades_of_the_one_before(person):  # noqa
     wait_for_prices(person)
     assert page.upgrades.isVisible()
     page.pricer._timer.setInterval(3_600_000)  # The next project's own prices must not arrive meanwhile.
-    show(person, example("two-sites"))
+    person.session.open(example("two-sites"), None)
+    person.go(StepId.DESIGN)
+    person.wait_for_design()
     assert not page.upgrades.isVisible()
 
 

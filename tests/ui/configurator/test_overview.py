@@ -91,7 +91,7 @@ def test_notices_neither_cut_the_picture_nor_hide_the_budget(person):  # noqa: F
     unedited = person.session.project
     for _ in range(2):
         person.click(person.found(QPushButton, "plus-nodes_per_site"))
-        person.wait()
+        person.wait_for_design()
     wait_for_prices(person)
     assert person.session.sizing.project_before_edits is unedited
     assert page.picture.board.verticalScrollBar().maximum() == 0
