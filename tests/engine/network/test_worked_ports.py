@@ -31,7 +31,7 @@ def test_the_backup_server_takes_a_port_of_each_switch(catalogue, backup_servers
     """Of 24 ports, one is the uplink and 23 serve 23 nodes. The peer links use the faster ports."""
     context = make_context(make_project())
     switch = next(one for one in catalogue.switches if [(p.count, p.gbps) for p in one.ports][:1] == [(24, 25)])
-    need = replace(production_network(context, Fabric.PAIR), backup_servers=backup_servers)
+    need = production_network(context, Fabric.PAIR)._replace(backup_servers=backup_servers)
     request = stack_request(ceph_shape(context, 23), PortClass(25, "SFP28"), [need], context.rules)
     assert request.uplinks == (("lan", 1),)
     assert [stack.sets for stack in stack_layouts(request, switch) if stack.peer_port.gbps == 100] == [pairs]
