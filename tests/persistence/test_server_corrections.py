@@ -15,7 +15,7 @@ from wizard.prices.parts.part_sketches import sketch_of
 LAST = RELEASES / "f94c7046" / "catalogue.json"
 """The last catalogue without a version."""
 VERSION_1 = RELEASES / "ca9aae99" / "catalogue.json"
-VERSION_2 = RELEASES / "68f558a1" / "catalogue.json"
+VERSION_2 = RELEASES / "e61b7aa7" / "catalogue.json"
 DATA = (
     "bays",
     "boot",
