@@ -121,6 +121,12 @@ AUDIT_CASES: list[tuple[str, str, Any, Any]] = [
     # --- suspicious guest values
     (
         "warning",
+        "VMs with an unknown power state: 1; rows 3",
+        lambda: import_with_guest(Powerstate=""),
+        lambda: import_with_guest(Powerstate="dozing"),
+    ),
+    (
+        "warning",
         "VMs with an unknown power state, sized as running: 1 (?); rows 3",
         lambda: import_with_guest(Powerstate="?"),
         lambda: import_with_guest(Powerstate="poweredOff"),
