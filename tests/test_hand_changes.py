@@ -15,13 +15,16 @@ from dataclasses import replace
 import pytest
 from pydantic import ValidationError
 
+from tests.support.answer_flags import with_flags
 from tests.support.changing_prices import sizer_of, with_prices
 from tests.support.days import DAY
 from tests.support.deals import SIZER, Deal, deal_of, deal_with_replicating_branches, own_price_sizer
 from tests.support.estates import example_estate, inventory_of
 from tests.support.inventory.imported_projects import draft_project
 from tests.support.property_runs import example_count
+from wizard.api import change_project
 from wizard.choices.alternatives.topology_prices import topology_change
+from wizard.choices.availability.failure_levels import achieved_failure_level, price_level
 from wizard.choices.configurator.manufacturer import PricedManufacturer
 from wizard.choices.configurator.pin_scope import PinScope, with_part_reset
 from wizard.choices.configurator.tabs import design_tabs
@@ -32,6 +35,7 @@ from wizard.choices.current_setup.way_prices import price_way, way_change
 from wizard.choices.fixes.upgrades import EQUAL_NODE
 from wizard.choices.purchases import price_purchase
 from wizard.choices.results.options import keep_option, select_option
+from wizard.choices.sites.site_choices import price_row_click
 from wizard.cli import main
 from wizard.flow.outcome import count_new_switches
 from wizard.model.inputs.hand_changes import HandChange
@@ -41,6 +45,7 @@ from wizard.model.parts.new_servers import new_servers
 from wizard.model.parts.topology import Topology
 from wizard.model.results.hand_changes import is_met, name_changes, resting_changes, subject_values
 from wizard.model.values.faults import InputFault
+from wizard.model.values.text import ENGLISH
 from wizard.model.values.units import GIB
 from wizard.persistence.projects import project_text
 from wizard.project.answers import remove_sites
@@ -307,12 +312,18 @@ def test_fixed_servers_without_a_record_keep_their_size():
 
 
 @slow
-def test_a_part_that_has_left_the_catalogue_rests_and_is_named():
+def test_a_model_that_has_left_the_catalogue_is_named_and_rests_once_it_is_sized_again():
     deal = deal_of(30).set("platform", "dl380-g12").plus("nodes_per_site").choose_manufacturer(None)
     deal.choose_manufacturer("Dell").choose_manufacturer(None)
     assert values(deal)["platform"] == "dl380-g12"
     others = tuple(platform for platform in SIZER.catalogue.platforms if platform.id != "dl380-g12")
     deal.use_prices(replace(SIZER, catalogue=SIZER.catalogue.model_copy(update={"platforms": others})))
+    assert values(deal)["platform"] == "dl380-g12"
+    change = deal.redesign()
+    assert str(change.title) == "Size again"
+    assert str(change.details).startswith("No longer in the catalogue, and so without a price in the total: HPE")
+    deal.choose(change)
+    assert deal.redesign() is None
     assert values(deal)["nodes"] == 4
     assert "lacks your choice of dl380-g12" in str(deal.assessment.resting_changes)
 
@@ -346,7 +357,7 @@ def with_old_servers(guests):
 
 
 def choose_way(deal, way):
-    return deal.apply(way_change(reusable_clusters(deal.project)[0], way).apply(deal.project))
+    return deal.choose(deal.pricer.price(way_change(reusable_clusters(deal.project)[0], way)))
 
 
 @slow
@@ -355,6 +366,63 @@ def test_servers_stay_for_other_vms_after_a_choice_and_its_reverse():
     nodes = deal.hardware.clusters[0].groups
     choose_way(choose_way(deal, "keep"), "new")
     assert deal.answer({"workload.groups.0.count": 20}).hardware.clusters[0].groups == nodes
+
+
+@pytest.mark.parametrize(
+    ("path", "value", "is_too_small"),
+    [
+        ("workload.groups.0.count", 61, True),
+        ("workload.growth_percent_per_year", 15, True),
+        pytest.param("workload.groups.0.count", 15, False, marks=slow),
+        pytest.param("availability.node_failures", 2, True, marks=slow),
+    ],
+)
+def test_servers_stay_after_a_choice_whoever_edits_the_project(path, value, is_too_small):
+    deal = deal_of(40).plus("memory_per_node").choose_manufacturer("Dell")
+    assert deal.total == 144_212
+    for edited in (with_flags(deal.project, f"--set {path}={value}"), change_project(deal.project, {path: value})):
+        after = Deal(edited)
+        assert (after.servers, bool(after.design.blockers)) == (deal.servers, is_too_small)
+
+
+@slow
+@pytest.mark.parametrize("choice", ["topology", "row", "level", "switches", "reuse", "size again"])
+def test_every_choice_that_sizes_changed_servers_again_fixes_them(choice):
+    deal = with_old_servers(60).plus("memory_per_node")
+    if choice == "topology":
+        deal.choose(deal.pricer.price(topology_change(Topology.CLUSTER_SHARED, deal.design, SIZER, DAY)))
+    elif choice == "row":
+        deal.apply(deal.editor().choose_topology(Topology.CLUSTER_SHARED).project)
+    elif choice == "level":
+        deal.choose(price_level("takeover", deal.pricer))
+        assert achieved_failure_level(deal.design) == "takeover"
+    elif choice == "switches":
+        deal.choose(price_speed(deal.pricer, SwitchPorts(1)))
+    elif choice == "reuse":
+        choose_way(deal, "keep")
+    else:
+        deal.choose(deal.answer({"workload.groups.0.count": 20}).redesign())
+    assert deal.project.hand_changes
+    assert deal.assessment.part_states["servers"] == "fixed"
+
+
+@slow
+def test_a_chosen_switch_is_fixed_again_too():
+    deal = deal_of(60, preferences__topology="hci-ceph")
+    current = deal.sizer.catalogue.parts[values(deal)["switch"]]
+    others = (model for model in deal.sizer.catalogue.switches if model.id != current.id and model.role == "ethernet")
+    other = next(model for model in others if model.ports[0].gbps == current.ports[0].gbps)
+    deal.set("switch", other.id)
+    deal.choose(deal.pricer.price(topology_change(Topology.CLUSTER_SHARED, deal.design, SIZER, DAY)))
+    assert (values(deal)["switch"], deal.assessment.part_states["switches"]) == (other.id, "fixed")
+
+
+@slow
+def test_the_terminal_adapts_changed_servers_to_two_sites_as_the_row_does():
+    deal = deal_of(30).plus("memory_per_node").choose_manufacturer("Dell")
+    flagged = Deal(with_flags(deal.project, "--sites 2"))
+    deal.choose(price_row_click(deal.pricer, "rooms", ENGLISH))
+    assert (flagged.parts(), flagged.total, flagged.design.blockers) == (deal.parts(), deal.total, ())
 
 
 @slow

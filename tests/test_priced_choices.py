@@ -20,7 +20,7 @@ from wizard.flow.offers import make_offer
 from wizard.flow.outcome import main_site_design
 from wizard.model.inputs.project import Project
 from wizard.model.parts.catalogue import ConfiguredPlatform
-from wizard.model.results.hand_changes import name_changes, resting_changes
+from wizard.model.results.hand_changes import name_changes, parts_to_fix_again, resting_changes
 from wizard.model.results.side_changes import describe_side_changes
 from wizard.persistence.projects import project_text, read_project
 
@@ -106,6 +106,7 @@ def test_every_priced_choice_gives_its_total(name):
     had = items_in(deal.hardware.backup)
     for choice in choices:
         after = applied(deal, choice)
+        assert choice.change is None or not parts_to_fix_again(choice.project, after.sized.configuration), choice[:2]
         assert after.total_net == choice.total, choice[:2]
         if choice.with_licences is not None:
             assert total_with_licences(after) - total_with_licences(deal.offer) == choice.with_licences, choice[:2]
@@ -152,7 +153,8 @@ def test_the_claims_beside_the_prices_are_true(action):
         assert [change.subject for change in cards[level].project.hand_changes] == (
             ["memory_per_node"] if action == "plus" else []
         )
-        assert not cards[level].project.fixed_parts
+        assert cards[level].project.has_fixed_servers == (action == "plus")
+        assert not cards[level].project.released_parts
     redesign = deal.redesign()
     assert (redesign is not None) == (action == "typed price")
     if redesign is not None:

@@ -62,9 +62,20 @@ def contains_stored_values(current, stored):
     return current == stored
 
 
+def without_released_hardware(stored):
+    """Leave out the hardware from before a choice. ``test_earlier_choices.py`` checks the one that replaces it."""
+    for project in (stored, *(revision["asked"] for revision in stored.get("revisions", ()))):
+        del project["configuration"], project["automatic"]
+    stored.get("shown", {}).pop("digest", None)  # It covers the project.
+    return stored
+
+
 @pytest.mark.parametrize("path", sorted(RELEASES.glob("*/*.rackwright")), ids=lambda path: "/".join(path.parts[-2:]))
 def test_projects_lose_no_value(path):
-    assert contains_stored_values(plain_project(*read_project_file(path)), json.loads(path.read_bytes()))
+    stored = json.loads(path.read_bytes())
+    if path.stem.startswith("changed-servers"):
+        stored = without_released_hardware(stored)
+    assert contains_stored_values(plain_project(*read_project_file(path)), stored)
 
 
 @pytest.mark.sweep

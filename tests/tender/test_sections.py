@@ -21,7 +21,7 @@ from wizard.documents.proofs.collect import collect_proofs
 from wizard.flow.offers import make_offer
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.inputs.answers import with_answers
-from wizard.model.inputs.revisions import revision_with_kept_hardware
+from wizard.model.inputs.revisions import revision_with_same_hardware
 from wizard.model.inputs.tender import Requirement, SectionMachine
 from wizard.offer.items.position_edits import change_terms
 from wizard.persistence.projects import read_project, write_project
@@ -163,7 +163,7 @@ def test_only_a_column_that_groups_rows_forms_sections(tmp_path: Path, column: s
 @pytest.mark.slow
 def test_a_choice_keeps_the_hardware_of_a_sent_revision(tmp_path: Path) -> None:
     (section,) = find_sections(read_requirements(write_sections(tmp_path, "#Box", "At least 8 cores")), PROJECT)
-    assert revision_with_kept_hardware(choose_machine(sent_project(), section, "node")) is not None
+    assert revision_with_same_hardware(choose_machine(sent_project(), section, "node")) is not None
 
 
 @pytest.mark.slow

@@ -25,7 +25,7 @@ from wizard.model.results.capacity_summary import backup_row
 from wizard.model.values.text import ENGLISH
 from wizard.persistence.catalogues import read_catalogue
 from wizard.persistence.projects import write_project
-from wizard.project.given_hardware import FIRST_HARDWARE, with_stated_standard
+from wizard.project.specified_hardware import FIRST_HARDWARE, with_stated_standard
 from wizard.tender.answering.answers import answer_requirements, confirm_answers, set_bidder_answer
 from wizard.tender.answering.citing import with_status
 from wizard.tender.answering.confirmation import design_digest, record_figures

@@ -8,11 +8,16 @@ from functools import partial
 from typing import Final
 
 from wizard.choices.configurator.keeping import SIZE_AGAIN, replaceable_servers, searched_again
+from wizard.choices.configurator.manufacturer import part_of_servers
 from wizard.choices.configurator.part_summary import describe_hardware_changes
 from wizard.engine.evaluation.manufacturer import OTHER_MANUFACTURER_KEY
 from wizard.flow.outcome import budget_shortfall, offered_trade_offs
+from wizard.model.inputs.design_parts import BACKUP_PART
 from wizard.model.inputs.revisions import is_unchanged_since_sent
 from wizard.model.labels.names import join_texts, join_with_and
+from wizard.model.labels.part_kinds import name_for_customers
+from wizard.model.parts.catalogue import ConfiguredPlatform
+from wizard.model.parts.new_servers import new_servers
 from wizard.model.results.assessment import Assessment
 from wizard.model.results.change_pricing import Change, ChangePricer, PricedChange
 from wizard.model.results.design import Design
@@ -33,7 +38,31 @@ def find_redesign(pricer: ChangePricer) -> PricedChange | None:
     offered = pricer.assessment.chosen
     if offered is None or not pricer.project.workload.groups:
         return None
-    return _price_smaller_servers(pricer, offered) or _price_new_search(pricer, offered)
+    with_listed_models = _price_listed_servers(pricer, offered)
+    return with_listed_models or _price_smaller_servers(pricer, offered) or _price_new_search(pricer, offered)
+
+
+def _price_listed_servers(pricer: ChangePricer, offered: Design) -> PricedChange | None:
+    """Return the servers that a search with the changes by hand finds for fixed ones that have left the catalogue."""
+    project = pricer.project
+    hardware = offered_hardware(offered)
+    replaceable = {*replaceable_servers(project, hardware), *(project.fixed_parts & {BACKUP_PART})}
+    unpriced = {line.part for line in offered.bill if line.on_request}
+    models = {}
+    for servers in new_servers(hardware):
+        part = part_of_servers(servers)
+        if part in replaceable and servers.model.id in unpriced and not isinstance(servers.model, ConfiguredPlatform):
+            models[part] = name_for_customers(servers.model)
+    if not models or is_unchanged_since_sent(project):
+        return None
+    priced = pricer.price(Change.to(release_parts(project, models), "size-again", SIZE_AGAIN))
+    if priced.design is None:
+        return None
+    reason = Text("No longer in the catalogue, and so without a price in the total: {models}.")
+    sentences = [reason.filled(models=join_with_and(list(dict.fromkeys(models.values()))))]
+    sentences += [summarise_changes(offered, priced.design), *describe_lost_price(priced, offered)]
+    sentences += filter(None, [priced.describe_side_changes(shows_topology=True)])
+    return replace(priced, details=join_texts(sentences, " "))
 
 
 def _price_smaller_servers(pricer: ChangePricer, offered: Design) -> PricedChange | None:

@@ -3,10 +3,13 @@
 from __future__ import annotations
 
 import argparse
+from contextlib import suppress
 from typing import TYPE_CHECKING, NamedTuple
 
+from wizard.cli.arguments import given_answer_flags
 from wizard.cli.terminal import print_warnings
 from wizard.model.inputs.project import Project
+from wizard.model.inputs.revisions import NO_REQUIREMENTS
 from wizard.model.inputs.shown_design import ProjectFile, ShownDesign
 from wizard.model.values.faults import InputFault
 from wizard.model.values.text import Language, Text
@@ -43,15 +46,33 @@ class Draft(NamedTuple):
             raise InputFault(_ask(self.question), source=str(options.project))
 
 
+def edited_draft(stored: ProjectFile, project: Project, sizer: Sizer, options: argparse.Namespace) -> Draft:
+    """Return the draft for a file with the answer flags. As in the window, they edit the design that it showed."""
+    from wizard.cli.project_input import with_answer_flags
+
+    flags = given_answer_flags(options)
+    if not flags:
+        return continued_draft(stored, project, sizer, options)
+    opened = Draft(project, stored.shown)
+    if not options.follow_up:  # That starts from the sold revision, whatever the draft shows.
+        with suppress(InputFault):  # A flag may correct this. If none does, the sizing reports the fault.
+            opened = continued_draft(stored, project, sizer, options)
+    edited = with_answer_flags(opened.project, options, sizer)
+    sections = {path.partition(".")[0] for path in options.set or {}}
+    asks_for_hardware = flags != ["--set"] or not sections <= NO_REQUIREMENTS
+    if asks_for_hardware and edited != opened.project:
+        return continued_draft(ProjectFile(edited), edited, sizer, options)
+    saved = opened.file_with(edited)
+    return continued_draft(saved, saved.project, sizer, options)
+
+
 def continued_draft(stored: ProjectFile, project: Project, sizer: Sizer, options: argparse.Namespace) -> Draft:
-    """Return the draft for a file. ``project`` is its project after the flags; a new requirement ends the record."""
-    if stored.shown is None:
-        return Draft(project)
-    from wizard.flow.drafts.files import continue_stored_draft
+    """Return the draft for a file. ``project`` may start its next revision, which ends the record."""
+    from wizard.flow.drafts.files import continue_stored_draft, with_sized_parts_fixed
     from wizard.flow.drafts.record import has_recorded_hardware, keeps_record
 
-    if not keeps_record(stored.project, project):
-        return Draft(project)
+    if stored.shown is None or not keeps_record(stored.project, project):
+        return Draft(with_sized_parts_fixed(project, sizer, options.on))
     draft = continue_stored_draft(project, stored.shown, sizer, options.on, options.keeps_hardware)
     if draft.question is not None:
         return Draft(draft.project, stored.shown, draft.question, project)

@@ -6,8 +6,9 @@ import argparse
 from collections.abc import Iterator
 from typing import Final
 
-from wizard.choices.configurator.keeping import after_commercial_edit
 from wizard.choices.design.price_gaps import undecided_price_gap
+from wizard.choices.edits import EditContext, ShownProject, complete_edit
+from wizard.flow.sizing import Sizer
 from wizard.model.inputs.project import Project
 from wizard.model.results.change_pricing import SizeFunction
 from wizard.model.sales.offer import Offer
@@ -33,7 +34,7 @@ _HINTS: Final[dict[Question, Text]] = {
 
 
 def with_accepted(
-    project: Project, offer: Offer, size: SizeFunction, options: argparse.Namespace, language: Language
+    project: Project, offer: Offer, sizer: Sizer, options: argparse.Namespace, language: Language
 ) -> Project:
     """Return the project with the answers of ``--accept`` for its internal offer. They change no amount."""
     if not offer.draft:
@@ -47,9 +48,13 @@ def with_accepted(
         answered = with_link_upgrade_accepted(answered, offer, language)
     if "servers" in options.accept:
         answered = with_servers_confirmed(answered, offer, language)
-    if "own-parts" in options.accept and (gap := undecided_price_gap(project, offer.assessment, size, options.on)):
+    if "own-parts" in options.accept and (
+        gap := undecided_price_gap(project, offer.assessment, sizer.size, options.on)
+    ):
         answered = gap.declined_in(answered)
-    return after_commercial_edit(answered, project, offer.assessment)
+    context = EditContext(sizer.size, options.on, sizer.catalogue.currency, language)
+    shown = ShownProject(project, offer.assessment)
+    return complete_edit(project, answered, context, shown, shown)
 
 
 def describe_open_questions(project: Project, offer: Offer, size: SizeFunction) -> Iterator[Text]:

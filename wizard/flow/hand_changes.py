@@ -11,7 +11,7 @@ from wizard.engine.hardware_changes.hand_changes import with_hand_changes
 from wizard.engine.pipeline.inputs import change_context
 from wizard.model.inputs.design_parts import DesignPart, cluster_parts, with_its_servers
 from wizard.model.inputs.project import Project
-from wizard.model.inputs.revisions import is_unchanged_since_sent, revision_with_kept_hardware
+from wizard.model.inputs.revisions import is_unchanged_since_sent, revision_with_same_hardware
 from wizard.model.results.assessment import Assessment
 from wizard.model.results.change_pricing import Depth
 from wizard.model.results.hand_changes import describe_resting
@@ -30,7 +30,7 @@ def assess_with_hand_changes(sizing: ProjectSizing, depth: Depth) -> Assessment:
 def _may_get_other_servers(project: Project) -> bool:
     """Return whether a cluster with changes by hand may be searched. Fixed and sent servers have them already."""
     servers = {with_its_servers(change.part(project.main_cluster)) for change in project.hand_changes}
-    return not servers <= project.fixed_parts and revision_with_kept_hardware(project) is None
+    return not servers <= project.fixed_parts and revision_with_same_hardware(project) is None
 
 
 def _assess_and_change(sizing: ProjectSizing, depth: Depth) -> Assessment:

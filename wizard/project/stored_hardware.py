@@ -5,12 +5,14 @@ from __future__ import annotations
 from collections.abc import Iterable
 
 from wizard.model.inputs.answers import validated_copy, with_answers
-from wizard.model.inputs.design_parts import DesignPart, KeptFor, cluster_parts, parts_of
-from wizard.model.inputs.part_requirements import digests_without_workload, requirement_digests
+from wizard.model.inputs.design_parts import DesignPart, cluster_parts, parts_of
+from wizard.model.inputs.part_requirements import record_requirements
 from wizard.model.inputs.project import Project
+from wizard.model.inputs.revisions import revision_with_same_hardware
 from wizard.model.inputs.standard import TradeOffs
 from wizard.model.parts.configuration import ClusterConfiguration, Configuration
 from wizard.model.results.design import Design
+from wizard.model.results.hand_changes import parts_to_fix_again
 from wizard.project.hand_changes import with_unrecorded_changes, without_hand_changes
 
 
@@ -84,20 +86,26 @@ def with_kept_hardware(
     fix = {part.at(main) for part in fix}
     fixed = project.fixed_parts | fix
     automatic = [part for part in parts_of(hardware) if part.at(main) not in fixed]
-    digests = requirement_digests(project)
-    others = digests_without_workload(project)
+    kept_for = record_requirements(project, automatic)
     # Going back to one site must not undo a later change by hand.
-    is_main_changed = not fix.isdisjoint(cluster_parts(main))
-    kept_for = KeptFor(
-        requirements={part.name: digests[part.at(main)] for part in automatic if part.at(main) in digests},
-        besides_workload={part.name: others[part.at(main)] for part in automatic if part.at(main) in others},
-        is_chosen=project.kept_for is not None and project.kept_for.is_chosen,
-        single_site_cluster=None if is_main_changed else single_site_cluster(project),
-    )
+    if fix.isdisjoint(cluster_parts(main)):
+        kept_for = kept_for.model_copy(update={"single_site_cluster": single_site_cluster(project)})
     names = tuple(part.name for part in automatic)
     return validated_copy(
         project, configuration=hardware, automatic=names, kept_for=kept_for.with_trade_offs(trade_offs)
     )
+
+
+def with_released_parts_fixed(project: Project, design: Design | None) -> Project:
+    """Return the project that fixes the parts which its design has sized again with their changes by hand."""
+    if design is None or not project.released_parts or project.existing.renewal_only:
+        return project
+    hardware = offered_hardware(design)
+    parts = parts_to_fix_again(project, hardware)
+    # Sent hardware that is offered again has not been sized.
+    if not parts or revision_with_same_hardware(project) is not None:
+        return project
+    return with_kept_hardware(project, hardware, budget_trade_offs_of(design), parts)
 
 
 def with_chosen_hardware(project: Project) -> Project:

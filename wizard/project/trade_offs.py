@@ -5,7 +5,7 @@ from __future__ import annotations
 from wizard.engine.requirements.held_trade_offs import held_trade_offs
 from wizard.model.inputs.project import Project
 from wizard.model.inputs.revisions import is_unchanged_since_sent
-from wizard.model.inputs.trade_off_scope import sites_digest, workload_totals
+from wizard.model.inputs.trade_off_scope import workload_totals
 from wizard.model.results.assessment import Assessment
 from wizard.model.results.shown_trade_offs import trade_offs_for, with_trade_offs_of
 from wizard.project.planning_rules import project_rules
@@ -41,14 +41,6 @@ def with_shown_trade_offs(project: Project, assessment: Assessment) -> Project:
     if project.budget.net is None:
         return project
     return with_trade_offs_of(project, assessment, project_rules(project)("budget.workload_change"))
-
-
-def with_trade_offs_for_sites(project: Project) -> Project:
-    """Return the project whose trade-offs are noted for its present sites, so that only the next change ends them."""
-    stored = project.budget.concessions
-    if stored is None or not holds_trade_offs(project) or is_unchanged_since_sent(project):
-        return project
-    return project.with_trade_offs(stored.model_copy(update={"sites": sites_digest(project)}))
 
 
 def with_fitted_trade_offs(project: Project, fitted: Assessment) -> Project:

@@ -11,6 +11,7 @@ from typing import Final, Literal, get_args
 from wizard.choices.availability.backup_choices import BACKUP_PLACES, chosen_place, price_place
 from wizard.choices.availability.failure_levels import LEVEL_TITLES, achieved_failure_level, asked_failure_level
 from wizard.choices.budget.budget_ways import BudgetWay, describe_conditions, find_budget_ways
+from wizard.choices.configurator.keeping import pricer_of
 from wizard.choices.sites.branch_restart import price_restart
 from wizard.documents.offer.phrases.deliverables import list_machines
 from wizard.documents.offer.phrases.plain_language import branch_designs
@@ -98,7 +99,7 @@ def summarise_offer(project: Project, assessment: Assessment, offer: Offer) -> S
 
 def assess_choices(project: Project, assessment: Assessment, offer: Offer, size: SizeFunction) -> SelectableResult:
     """Return the complete self-assessment; this takes a few sizings, and about ten more if the budget is too low."""
-    *_, complete = assess_in_stages(ChangePricer(project, assessment, size, assessment.priced_on), offer)
+    *_, complete = assess_in_stages(pricer_of(project, assessment, size, assessment.priced_on), offer)
     return complete
 
 

@@ -20,7 +20,7 @@ from wizard.flow.quoting import Paper, file_content
 from wizard.flow.sizing import Sizer
 from wizard.model.inputs.answers import with_answer, with_answers
 from wizard.model.inputs.project import ComparedDesign, Project
-from wizard.model.inputs.revisions import revision_with_kept_hardware
+from wizard.model.inputs.revisions import revision_with_same_hardware
 from wizard.model.values.faults import InputFault
 from wizard.model.values.text import ENGLISH
 from wizard.offer.items import position_edits
@@ -150,7 +150,7 @@ def test_options_are_not_requirements():
     offer = full_offer(draft)
     sent = freeze_revision(draft, offer, ENGLISH)
     changed = with_answers(sent, {"options": with_three_options().options, "comparison": (ECONOMY,)})
-    assert revision_with_kept_hardware(changed) is not None
+    assert revision_with_same_hardware(changed) is not None
     assert SIZER.size(changed, DAY, depth="offered").fingerprint == offer.assessment.fingerprint
     assert cells(full_offer(changed).comparison, "price")[0].value == offer.total_net
 

@@ -8,7 +8,7 @@ from functools import cached_property
 from typing import NamedTuple
 
 from tests.support.days import DAY
-from tests.support.deals import machines
+from tests.support.deals import edit_context, machines
 from wizard.choices.edits import ShownProject, complete_edit
 from wizard.flow.offers import make_offer
 from wizard.flow.sizing import Sizer
@@ -97,7 +97,7 @@ class State:
 
     def edited(self, project):
         shown = ShownProject(self.project, self.assessment)
-        return replace(self, project=complete_edit(self.project, project, shown, shown))
+        return replace(self, project=complete_edit(self.project, project, edit_context(self.sizer), shown, shown))
 
     def _total_in_pdf_project(self):
         reopened = replace(self, project=self.customer_offer.project).assessment

@@ -15,9 +15,10 @@ from shiboken6 import isValid
 from tests.support.ui.fakes import Answers
 from tests.support.ui.waiting import finish_layouts, wait_while
 from wizard.flow.steps import StepId, shown_step
+from wizard.project.witness import WITNESS_HOSTS
 from wizard.ui.branding.tool import BrandingTool
 from wizard.ui.current_setup.bases import SizingBases
-from wizard.ui.current_setup.witness import WITNESS_HOSTS, WitnessField
+from wizard.ui.current_setup.witness import WitnessField
 from wizard.ui.prices.tool import PricesTool
 from wizard.ui.rules.standard import RuleWaivers
 from wizard.ui.rules.table import RulesCard

@@ -23,7 +23,7 @@ from tests.support.ui.fakes import Answers
 from tests.support.ui.waiting import has_background_work, wait_while
 from wizard import app
 from wizard.flow.steps import StepId
-from wizard.model.inputs.answers import with_answers
+from wizard.model.inputs.answers import with_answer, with_answers
 from wizard.model.inputs.offer_terms import OfferCurrency
 from wizard.model.inputs.project import Project
 from wizard.model.parts.catalogue import Cpu, Drive, MemoryModule, Platform, Subscription, Switch
@@ -36,7 +36,6 @@ from wizard.persistence.home import recovery_files, recovery_folder
 from wizard.persistence.settings import update_settings
 from wizard.sending.revisions import freeze_revision
 from wizard.ui.files.dialogs import UnsavedChoice
-from wizard.ui.widgets.fields.budget import budget_accessor
 
 KINDS = ("plain", "budget", "standby", "branches", "francs", "reused", "tender", "revision")
 _FEATURES = {"standby": ["standby"], "branches": ["branches"], "reused": ["running short"]}
@@ -169,7 +168,7 @@ class SellersDays:
             self._edit(with_answers(project, {_COUNT: project.workload.groups[0].count + self.dice.randint(1, 3)}))
         elif action == "budget":
             amount = round(int(self.session.offer_total()) * self.dice.randint(78, 102) // 100, -2)
-            self._edit(budget_accessor(self.session).setter(project, Decimal(amount)))
+            self._edit(with_answer(project, "budget.net", Decimal(amount)))
         elif action == "title":
             self._edit(with_answers(project, {"title": f"Platform {self.dice.random()}"}))
         else:

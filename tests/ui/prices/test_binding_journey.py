@@ -25,14 +25,13 @@ from wizard.flow.sizing import own_sizer
 from wizard.flow.steps import StepId
 from wizard.model.inputs.answers import with_answer
 from wizard.model.values.faults import InputFault
-from wizard.model.values.text import ENGLISH
+from wizard.model.values.text import ENGLISH, Text
 from wizard.offer.items.position_edits import add_position, change_terms
 from wizard.persistence.projects import read_project
 from wizard.persistence.settings import read_settings
 from wizard.ui.files.dialogs import UnsavedChoice
 from wizard.ui.state.step_status import first_blocked_step
 from wizard.ui.text.parsers import MoneyCodec
-from wizard.ui.widgets.fields.budget import budget_accessor
 
 pytestmark = pytest.mark.slow
 EXAMPLE = change_terms(read_project(Path("tests/data/deals/vmware-replacement.json")), vendor="Haus & Co")
@@ -222,8 +221,8 @@ def test_the_rate_is_asked_for_where_the_result_would_be_and_a_new_budget_is_in_
     user.click("save-catalogue")
     user.click("close-tool")
     assert "converted at 1 EUR = 1.17 USD" in person.words()
-    project = budget_accessor(person.session).setter(person.session.project, Decimal(200_000))
-    assert project.budget.currency == "USD"
+    person.session.apply_change(with_answer(person.session.project, "budget.net", Decimal(200_000)), Text("Budget"))
+    assert person.session.project.budget.currency == "USD"
 
 
 def test_amounts_entered_before_the_first_list_in_dollars_are_converted(person, tmp_path):

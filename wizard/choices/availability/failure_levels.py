@@ -123,15 +123,17 @@ def price_level(level: FailureLevel, pricer: ChangePricer) -> PricedChange:
         return pricer.price(Change.of_answers(level, title, LEVEL_ANSWERS[level](project, None)))
     if not design.has_nodes or _rank(level) >= _rank(achieved_failure_level(design)):
         priced = replace(price_purchase(LEVEL_PURCHASES[level], pricer), details=None)
+        asked = priced.project
     else:
-        priced = _price_lower_level(level, design, pricer)
+        change = _change_to_lower_level(level, design, project)
+        priced = pricer.price(change)
+        asked = change.apply(project)  # The priced project has fixed its servers, which no other topology would change.
     if level == "takeover" and priced.design is not None and _provided_level(level, priced) == "lossless":
-        return _price_replication(priced, pricer)
+        return _price_replication(priced, asked, pricer)
     return priced
 
 
-def _price_lower_level(level: FailureLevel, design: Design, pricer: ChangePricer) -> PricedChange:
-    project = pricer.project
+def _change_to_lower_level(level: FailureLevel, design: Design, project: Project) -> Change:
     scope = PinScope.of(design)
     remark = None
     if project.workload.groups and is_users_choice(project, "servers", scope):
@@ -143,7 +145,7 @@ def _price_lower_level(level: FailureLevel, design: Design, pricer: ChangePricer
         remaining = without_hand_changes(released, servers, ("nodes", "topology", "storage")).hand_changes
         project = with_answers(with_part_reset(project, "servers", scope), {"hand_changes": remaining})
     asked = with_answers(project, LEVEL_ANSWERS[level](project, None))
-    return pricer.price(Change.to(asked, level, LEVEL_TITLES[level], remark))
+    return Change.to(asked, level, LEVEL_TITLES[level], remark)
 
 
 def _has_pinned_servers(project: Project, scope: PinScope) -> bool:
@@ -153,11 +155,11 @@ def _has_pinned_servers(project: Project, scope: PinScope) -> bool:
     return bool(chosen_pins(project, "servers", scope))
 
 
-def _price_replication(lossless: PricedChange, pricer: ChangePricer) -> PricedChange:
+def _price_replication(lossless: PricedChange, asked: Project, pricer: ChangePricer) -> PricedChange:
     """Return the cheapest replicating design, for which the standard's recommendation has to be overruled."""
     options = []
     for topology in REPLICATED_TOPOLOGIES:
-        pinned = with_answers(lossless.project, {"preferences.topology": topology})
+        pinned = with_answers(asked, {"preferences.topology": topology})
         priced = pricer.price(Change.to(pinned, lossless.key, lossless.title, lossless.details))
         is_replicated = _provided_level("lossless", priced) == "takeover"
         if priced.design is not None and is_replicated and not priced.design.missed_requirements:

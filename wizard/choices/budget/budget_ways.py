@@ -14,7 +14,7 @@ from wizard.choices.availability.backup_choices import OFFSITE_ROW, is_fully_inc
 from wizard.choices.availability.failure_levels import LEVEL_ANSWERS, LEVEL_TITLES, describe_outage
 from wizard.choices.configurator.keeping import searched_again
 from wizard.choices.configurator.manufacturer import ANY_MANUFACTURER
-from wizard.choices.current_setup.hardware_ways import WAYS_WITH_KEPT_SERVERS, reusable_clusters, with_way
+from wizard.choices.current_setup.hardware_ways import WAYS_WITH_REUSED_SERVERS, reusable_clusters, with_way
 from wizard.choices.redesign import describe_lost_price, find_redesign, meets_budget, needs_new_search
 from wizard.choices.sites.site_choices import layout_change
 from wizard.choices.sites.site_savings import (
@@ -277,7 +277,7 @@ def _keeping_servers(project: Project) -> Iterator[list[Scenario]]:
     """Yield the step that keeps today's servers in every cluster that has some, as the Current setup step would."""
     kept = project
     for cluster in reusable_clusters(project):
-        if "keep" in cluster.ways and cluster.way not in WAYS_WITH_KEPT_SERVERS:
+        if "keep" in cluster.ways and cluster.way not in WAYS_WITH_REUSED_SERVERS:
             kept = with_way(kept, cluster.place, "keep")
     if kept is not project:
         yield [Scenario(_KEEP_KEY, Text("today’s servers stay"), _changed_sections(project, kept))]
@@ -395,7 +395,9 @@ def _price_fitted(change: Change, pricer: ChangePricer) -> PricedChange:
         is_fitted = not holds_trade_offs(priced.project)
     if is_fitted:
         return priced
-    return pricer.price(replace(change, apply=lambda _: searched_again(priced.project, pricer.size, pricer.on)))
+    # The priced project may have fixed the servers that the change releases.
+    changed = change.apply(pricer.project) if pricer.project.hand_changes else priced.project
+    return pricer.price(replace(change, apply=lambda _: searched_again(changed, pricer.size, pricer.on)))
 
 
 def _fits(way: PricedChange, pricer: ChangePricer) -> bool:

@@ -35,6 +35,7 @@ from wizard.model.parts.node_group import (
 )
 from wizard.model.parts.topology import Topology
 from wizard.model.results.design import Design
+from wizard.model.results.hand_changes import parts_to_fix_again
 from wizard.model.sales.selling_price import quantity_edits
 from wizard.model.values.faults import InputFault
 from wizard.model.values.text import Text
@@ -177,7 +178,8 @@ class HardwareEditor:
             return None
         design = sized.design
         trade_offs = budget_trade_offs_of(design)
-        project = with_kept_hardware(sized.project, offered_hardware(design), trade_offs)
+        hardware = offered_hardware(design)
+        project = with_kept_hardware(sized.project, hardware, trade_offs, parts_to_fix_again(sized.project, hardware))
         values = design_values(design, PinScope.of(design, scope.cluster))
         reason = Text("needed for {asked}", asked=TOPOLOGY_LABELS[topology])
         changed = (name for name in NODE_PINS if name != "topology" and values.get(name) != start.values.get(name))

@@ -3,11 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Set
+from dataclasses import replace
 from datetime import date
 from typing import Any, Final
 
 from wizard.choices.configurator.part_summary import parts_of_line
 from wizard.choices.configurator.pin_scope import PinScope, with_pins
+from wizard.engine.fixed_parts.sources import given_parts
 from wizard.flow.outcome import budget_shortfall
 from wizard.flow.sizing import Sizer
 from wizard.model.inputs.design_parts import BACKUP_PART, DesignPart, cluster_parts, parts_of, with_its_servers
@@ -17,14 +19,14 @@ from wizard.model.inputs.revisions import (
     continues_an_order,
     is_unchanged_since_sent,
     revision_to_start_from,
-    revision_with_kept_hardware,
+    revision_with_same_hardware,
 )
 from wizard.model.inputs.standard import TradeOffs
 from wizard.model.labels.pin_table import PINS, hardware_values
 from wizard.model.parts.configuration import Configuration
 from wizard.model.parts.node_group import is_quoted
 from wizard.model.results.assessment import Assessment
-from wizard.model.results.change_pricing import ChangePricer, SizeFunction
+from wizard.model.results.change_pricing import ChangePricer, PricedChange, SizeFunction
 from wizard.model.results.design import Design
 from wizard.model.results.hand_changes import with_port_speeds
 from wizard.model.sales.lost_prices import has_entered_prices, main_kind, priced_lines
@@ -40,6 +42,7 @@ from wizard.project.stored_hardware import (
     release_parts,
     with_hardware_of,
     with_kept_hardware,
+    with_released_parts_fixed,
 )
 from wizard.project.trade_offs import holds_trade_offs, with_fitted_trade_offs
 
@@ -55,7 +58,7 @@ def keeping_design(project: Project, assessment: Assessment) -> Project:
 
 def keeping_with_catalogue(project: Project, design: Design) -> Project:
     """Return the project that keeps a design's hardware, for which a changed catalogue would search again."""
-    if revision_with_kept_hardware(project) is not None:
+    if revision_with_same_hardware(project) is not None:
         return project
     return with_kept_hardware(project, offered_hardware(design), budget_trade_offs_of(design))
 
@@ -69,9 +72,9 @@ def after_commercial_edit(edited: Project, assessed: Project, assessment: Assess
         # Only the shown design says which contents the shares of release 0.4.0 were for.
         edited = without_shares(edited, find_builds(assessment.chosen.bill, edited.offer))
     is_stored_anew = (edited.configuration, edited.automatic) != (assessed.configuration, assessed.automatic)
-    if _terms_of_search(edited.offer) == _terms_of_search(assessed.offer) or is_stored_anew:
+    if not changes_terms_of_search(assessed, edited) or is_stored_anew:
         return edited
-    if revision_with_kept_hardware(edited) is not None or edited.next_revision != assessed.next_revision:
+    if revision_with_same_hardware(edited) is not None or edited.next_revision != assessed.next_revision:
         return edited
     # A change of currency converts the budget, which is then still the same one.
     is_converted = edited.offer.currency != assessed.offer.currency
@@ -102,7 +105,7 @@ def keeping_priced_and_sent(edited: Project, assessed: Project, assessment: Asse
     ``assessed`` is the project that is shown. Its other automatic parts still follow the budget.
     """
     design = assessment.chosen
-    if design is None or revision_with_kept_hardware(edited) is not None:
+    if design is None or not may_have_hardware_to_keep(assessed) or revision_with_same_hardware(edited) is not None:
         return edited
     hardware = offered_hardware(design)
     automatic = {part for part in parts_of(hardware) if assessment.part_states.get(part.name) == "automatic"}
@@ -161,10 +164,31 @@ def replaceable_servers(project: Project, hardware: Configuration) -> Iterator[D
 
 
 def pricer_of(project: Project, assessment: Assessment, size: SizeFunction, on: date) -> ChangePricer:
-    """Return the pricer for the window. Its changes are priced as an edit stores them: with one price per server."""
+    """Return the pricer for whatever the user can choose. Its changes are priced as a click stores them.
+
+    They have one price per server, and the servers that they size again with changes by hand are fixed.
+    """
     if has_shares(project) and assessment.chosen is not None:
         project = without_shares(project, find_builds(assessment.chosen.bill, project.offer))
-    return ChangePricer(project, assessment, size, on)
+    return ChangePricer(project, assessment, size, on, _with_released_parts_fixed)
+
+
+def _with_released_parts_fixed(priced: PricedChange) -> PricedChange:
+    assessment = priced.assessment
+    if assessment is None:
+        return priced
+    project = with_released_parts_fixed(priced.project, assessment.chosen)
+    if project is priced.project:
+        return priced
+    # A further choice may start from this assessment, so it must say which parts stay.
+    given = given_parts(project)
+    states = {name: given.state(DesignPart.named(name)) for name in assessment.part_states}
+    return replace(priced, project=project, assessment=replace(assessment, part_states=states))
+
+
+def changes_terms_of_search(before: Project, edited: Project) -> bool:
+    """Return whether an edit of the offer's terms could make the search choose other parts."""
+    return _terms_of_search(edited.offer) != _terms_of_search(before.offer)
 
 
 def _terms_of_search(terms: OfferTerms) -> object:

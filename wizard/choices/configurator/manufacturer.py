@@ -55,7 +55,7 @@ def following_servers(project: Project, maker: str | None, design: Design) -> se
     hardware = offered_hardware(design)
     replaceable = set(replaceable_servers(project, hardware))
     nodes = (servers for servers in new_servers(hardware) if servers.role == "compute")
-    others = {_part_of(servers) for servers in nodes if maker is None or not servers.model.is_made_by(maker)}
+    others = {part_of_servers(servers) for servers in nodes if maker is None or not servers.model.is_made_by(maker)}
     committed = {*priced_parts(project, design), *parts_as_sent(project, hardware)}
     return (replaceable & others) - committed
 
@@ -65,7 +65,7 @@ def _staying_parts(project: Project, maker: str | None, assessment: Assessment) 
     assert assessment.chosen is not None
     by_part: dict[DesignPart, list[NewServers]] = {}
     for servers in new_servers(offered_hardware(assessment.chosen)):
-        by_part.setdefault(_part_of(servers), []).append(servers)
+        by_part.setdefault(part_of_servers(servers), []).append(servers)
     priced_models = {model for _, model in whole_server_models(project.offer)}
     staying = set()
     for part, all_servers in by_part.items():
@@ -77,7 +77,8 @@ def _staying_parts(project: Project, maker: str | None, assessment: Assessment) 
     return staying
 
 
-def _part_of(servers: NewServers) -> DesignPart:
+def part_of_servers(servers: NewServers) -> DesignPart:
+    """Return the part of the design to which some servers belong."""
     return BACKUP_PART if servers.cluster is None else DesignPart("servers", servers.cluster.key)
 
 
@@ -150,7 +151,7 @@ def _with_other_servers_released(maker: str, assessment: Assessment, catalogue: 
     kept = with_kept_hardware(unpriced, hardware, budget_trade_offs_of(assessment.chosen))
     # What the search has only chosen to suit those servers is searched again with them.
     searched = (part for part in parts_of(hardware) if assessment.part_states.get(part.name) == "automatic")
-    return release_parts(kept, (*map(_part_of, others), *searched))
+    return release_parts(kept, (*map(part_of_servers, others), *searched))
 
 
 def price_any_manufacturer(pricer: ChangePricer, catalogue: Catalogue) -> PricedChange | None:

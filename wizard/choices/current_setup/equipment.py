@@ -7,8 +7,8 @@ from typing import Any, Final
 
 from wizard.choices.current_setup.cluster_places import ClusterPlaces
 from wizard.choices.current_setup.hardware_ways import (
-    WAYS_WITH_KEPT_ARRAY,
-    WAYS_WITH_KEPT_SERVERS,
+    WAYS_WITH_REUSED_ARRAY,
+    WAYS_WITH_REUSED_SERVERS,
     has_reuse_rows,
     reusable_clusters,
 )
@@ -41,10 +41,10 @@ def with_equipment_row(project: Project, values: Mapping[str, Any], path: str, r
     stated = {key: value for key, value in values.items() if value is not None}
     if path == STORAGE_PATH:
         array = ExternalStorage.model_validate(stated)
-        array = array.model_copy(update={"keep": _selected_way(project, array) in WAYS_WITH_KEPT_ARRAY})
+        array = array.model_copy(update={"keep": _selected_way(project, array) in WAYS_WITH_REUSED_ARRAY})
         return with_answer(project, path, (*existing.storage, array))
     server = Server.model_validate(stated)
-    if existing.keep_nodes and _selected_way(project, server) not in WAYS_WITH_KEPT_SERVERS:
+    if existing.keep_nodes and _selected_way(project, server) not in WAYS_WITH_REUSED_SERVERS:
         server = server.model_copy(update={"reusable": False})
     return with_answer(project, path, (*existing.servers, server))
 

@@ -22,8 +22,8 @@ from wizard.model.values.text import Text
 from wizard.offer.revision_labels import release_hardware
 from wizard.project.stored_hardware import release_parts
 
-WAYS_WITH_KEPT_SERVERS: Final = ("keep", "new-storage")
-WAYS_WITH_KEPT_ARRAY: Final = ("keep", "new-servers")
+WAYS_WITH_REUSED_SERVERS: Final = ("keep", "new-storage")
+WAYS_WITH_REUSED_ARRAY: Final = ("keep", "new-servers")
 
 
 @dataclass(frozen=True, slots=True)
@@ -147,7 +147,9 @@ def with_ways(project: Project, ways: Mapping[Place, HardwareWay]) -> Project:
     clusters = planned_clusters(project)
     if not clusters and MAIN_PLACE in ways:
         return _with_way_of_running_cluster(project, ways[MAIN_PLACE])
-    keeping = {cluster.place for cluster in clusters if ways.get(cluster.place, cluster.way) in WAYS_WITH_KEPT_SERVERS}
+    keeping = {
+        cluster.place for cluster in clusters if ways.get(cluster.place, cluster.way) in WAYS_WITH_REUSED_SERVERS
+    }
     replacing = set()
     if keeping:
         replacing = {cluster.place for cluster in clusters} - keeping
@@ -160,7 +162,7 @@ def with_ways(project: Project, ways: Mapping[Place, HardwareWay]) -> Project:
         if cluster.place not in ways:
             continue
         way = ways[cluster.place]
-        keeps = way in WAYS_WITH_KEPT_ARRAY
+        keeps = way in WAYS_WITH_REUSED_ARRAY
         arrays = (array for array in cluster.arrays if way != "new" or not is_unedited(array, imported))
         storage += (array.model_copy(update={"keep": keeps}) for array in arrays)
     changes = {"servers": servers, "storage": tuple(storage), "keep_nodes": bool(keeping), "way": None}
@@ -170,7 +172,7 @@ def with_ways(project: Project, ways: Mapping[Place, HardwareWay]) -> Project:
 def _with_way_of_running_cluster(project: Project, way: HardwareWay) -> Project:
     existing = project.existing
     answers: dict[str, object] = {"existing.keep_nodes": True if way == "keep" else None, "existing.way": None}
-    keeps_array = way in WAYS_WITH_KEPT_ARRAY
+    keeps_array = way in WAYS_WITH_REUSED_ARRAY
     # Between two ways that keep storage, an array that the user has unticked stays so.
     if existing.configuration is None and keeps_array != bool(existing.kept_storage):
         answers |= {f"existing.storage.{row}.keep": keeps_array for row in range(len(existing.storage))}

@@ -2,15 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Sequence
 
 from wizard.model.imported.host_loads import PEAK_STATISTICS, hosts_with_unused_load
 from wizard.model.inputs.project import Project
 from wizard.model.inputs.stored_inventory import Location
 from wizard.model.parts.servers import HostLoad, Server
 from wizard.model.values.text import Language, Text
-from wizard.persistence import project_changes
-from wizard.persistence.languages import language
 
 
 def with_loads_followed(before: Project, edited: Project, locale: Language) -> Project:
@@ -20,26 +18,6 @@ def with_loads_followed(before: Project, edited: Project, locale: Language) -> P
     from wizard.inventory.entered_load import with_edited_loads_followed  # slow to import
 
     return with_edited_loads_followed(before, edited, locale)
-
-
-def change_project(project: Project, changes: Mapping[str, object]) -> Project:
-    """Return a validated copy of the project with some fields changed. Imported VMs follow their hosts' load.
-
-    Parameters
-    ----------
-    project
-        The project; it stays as it is.
-    changes
-        New values by dotted path, such as ``workload.groups.0.memory``, written as in a project file. None restores
-        the default. The changes are checked together, so one may depend on another.
-
-    Raises
-    ------
-    InputFault
-        If a path or a value is invalid, with one line for each that starts with the path.
-    """
-    changed = project_changes.change_project(project, changes)
-    return with_loads_followed(project, changed, language(changed.customer.language))
 
 
 def describe_unused_load(

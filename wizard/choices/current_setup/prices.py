@@ -7,6 +7,7 @@ from dataclasses import dataclass, field, replace
 from datetime import date
 from functools import partial
 
+from wizard.choices.configurator.keeping import pricer_of
 from wizard.choices.current_setup.choices import unpriced_bases, with_basis
 from wizard.choices.current_setup.hardware_ways import PlannedCluster, has_reuse_rows, reusable_clusters
 from wizard.choices.current_setup.reuse_questions import SUBJECT_LABELS, ReusePrice, Subject, price_answers
@@ -54,7 +55,7 @@ def today_prices(
         for way in ways:
             price = price_way(project, cluster, way, size, on)
             yield (prices := replace(prices, ways={**prices.ways, way: price}))
-    pricer = ChangePricer(project, size(project, on, depth="design"), size, on)
+    pricer = pricer_of(project, size(project, on, depth="design"), size, on)
     # Kept servers take about a second for each price. Unless they are kept already, all other prices are quicker.
     last: tuple[Subject, ...] = () if project.existing.keep_nodes else ("nodes",)
     first = [subject for subject in reversed(list(SUBJECT_LABELS)) if subject not in last]

@@ -8,8 +8,8 @@ from typing import Final, Literal, NamedTuple
 
 from wizard.choices.availability.backup_choices import NEW_SERVER, OWN_MACHINE, price_choice
 from wizard.choices.current_setup.hardware_ways import (
-    WAYS_WITH_KEPT_ARRAY,
-    WAYS_WITH_KEPT_SERVERS,
+    WAYS_WITH_REUSED_ARRAY,
+    WAYS_WITH_REUSED_SERVERS,
     PlannedCluster,
     has_reuse_rows,
     with_way,
@@ -88,9 +88,9 @@ def count_servers(cluster: PlannedCluster) -> int:
 def current_reuse(project: Project, cluster: PlannedCluster) -> Reuse:
     """Return what a project reuses now."""
     nodes = 0
-    if cluster.way in WAYS_WITH_KEPT_SERVERS:
+    if cluster.way in WAYS_WITH_REUSED_SERVERS:
         nodes = max(0, count_servers(cluster) - project.existing.retire)
-    keeps_array = bool(cluster.arrays) and cluster.way in WAYS_WITH_KEPT_ARRAY
+    keeps_array = bool(cluster.arrays) and cluster.way in WAYS_WITH_REUSED_ARRAY
     return Reuse(nodes, keeps_array, spare_role(project), project.existing.spare_large_bays)
 
 

@@ -20,9 +20,14 @@ from wizard.project.stored_hardware import release_parts
 def price_upgrade_options(pricer: ChangePricer) -> Iterator[tuple[UpgradeOption, PricedChange]]:
     """Yield each option with the total that the offer has once it is chosen."""
     for option in upgrade_options(pricer.assessment):
-        change = Change(option.way or "new", option.title, partial(with_upgrade_option, way=option.way))
+        change = upgrade_change(option)
         priced = pricer.price(Change.to(pricer.project, change.key, change.title) if option.chosen else change)
         yield _as_priced(option, priced), priced
+
+
+def upgrade_change(option: UpgradeOption) -> Change:
+    """Return the change that chooses an option."""
+    return Change(option.way or "new", option.title, partial(with_upgrade_option, way=option.way))
 
 
 def _as_priced(option: UpgradeOption, priced: PricedChange) -> UpgradeOption:

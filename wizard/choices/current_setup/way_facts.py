@@ -7,8 +7,8 @@ from typing import NamedTuple
 
 from wizard.choices.current_setup.arrays import datastore_names, find_arrays, imported_arrays, is_unedited
 from wizard.choices.current_setup.hardware_ways import (
-    WAYS_WITH_KEPT_ARRAY,
-    WAYS_WITH_KEPT_SERVERS,
+    WAYS_WITH_REUSED_ARRAY,
+    WAYS_WITH_REUSED_SERVERS,
     PlannedCluster,
     planned_clusters,
 )
@@ -37,8 +37,8 @@ def way_hardware(cluster: PlannedCluster, way: HardwareWay, price: WayPrice | No
     design = price.design if price else None
     if design is None:
         count = sum(server.count for server in cluster.servers) or 1
-        kept = count if way in WAYS_WITH_KEPT_SERVERS else 0
-        return WayHardware(kept, count - kept, keeps_array=bool(cluster.arrays) and way in WAYS_WITH_KEPT_ARRAY)
+        kept = count if way in WAYS_WITH_REUSED_SERVERS else 0
+        return WayHardware(kept, count - kept, keeps_array=bool(cluster.arrays) and way in WAYS_WITH_REUSED_ARRAY)
     return WayHardware(
         kept_servers=sum(nodes.count for nodes in design.cluster_nodes if nodes.owned),
         new_servers=sum(nodes.count for nodes in design.cluster_nodes if not nodes.owned),

@@ -8,8 +8,9 @@ from datetime import date
 from decimal import Decimal
 from functools import partial
 
+from wizard.choices.configurator.keeping import pricer_of
 from wizard.choices.current_setup.hardware_ways import (
-    WAYS_WITH_KEPT_SERVERS,
+    WAYS_WITH_REUSED_SERVERS,
     PlannedCluster,
     reusable_clusters,
     with_way,
@@ -22,7 +23,6 @@ from wizard.model.inputs.stored_inventory import HardwareWay
 from wizard.model.results.assessment import Assessment
 from wizard.model.results.change_pricing import (
     Change,
-    ChangePricer,
     PricedChange,
     SizeFunction,
     feasible_design,
@@ -49,7 +49,7 @@ class WayPrice:
 
 def price_way(project: Project, cluster: PlannedCluster, way: HardwareWay, size: SizeFunction, on: date) -> WayPrice:
     """Return the price of a way."""
-    pricer = ChangePricer(project, size(project, on, depth="design"), size, on)
+    pricer = pricer_of(project, size(project, on, depth="design"), size, on)
     return judge_way(pricer.price(way_change(cluster, way)), cluster, way, size, on)
 
 
@@ -63,7 +63,7 @@ def judge_way(
         return WayPrice(obstacle=priced.fault.faults[0] if priced.fault else None)
     design = priced.design
     own = None if design is None else design_of(cluster, design, project)
-    if design is None or own is None or (way in WAYS_WITH_KEPT_SERVERS and not own.keeps_servers):
+    if design is None or own is None or (way in WAYS_WITH_REUSED_SERVERS and not own.keeps_servers):
         return WayPrice(obstacle=_obstacle(assessment, way), loses_on_price=_is_upgrade_dearer(assessment))
     if way == "new-servers" and not own.storage.existing:
         if _can_use_array(project, cluster, size, on):
@@ -114,7 +114,7 @@ def _obstacle(assessment: Assessment, way: HardwareWay) -> Text:
     if assessment.chosen is not None and assessment.chosen.blockers:
         return assessment.chosen.blockers[0].text
     existing = assessment.existing
-    if way not in WAYS_WITH_KEPT_SERVERS:
+    if way not in WAYS_WITH_REUSED_SERVERS:
         return assessment.recommendation
     if existing is None:
         return assessment.recommendation if assessment.chosen is None else Text("The design replaces these servers.")

@@ -14,7 +14,7 @@ One mechanism keeps hardware, whether a change by hand, a button or a sent revis
 - ``design.py`` puts given servers into their ``ClusterRequest``, and sizes the rest with the usual loop.
 - ``project/stored_hardware.py`` alone stores and releases parts. A supplier's servers are stored as fixed ones.
 - ``project.hand_changes`` records what the user changed in fixed servers. Once a choice has released them,
-  ``flow/hand_changes.py`` gives these changes to the searched ones.
+  ``flow/hand_changes.py`` gives these changes to the searched ones, and ``pricer_of`` stores those as fixed.
 - ``choices/redesign.py`` prices a new search for the parts that are not fixed, and for servers changed by hand.
 
 Given and searched servers are completed by the same code: ``SwitchPlanner`` chooses the switches, and

@@ -13,7 +13,7 @@ from wizard.engine.revisions.sent import with_last_prices, with_sent_hardware
 from wizard.engine.search.contenders import SizingResult
 from wizard.model.inputs.design_parts import DesignPart, PartState, parts_of
 from wizard.model.inputs.project import Project
-from wizard.model.inputs.revisions import revision_to_start_from, revision_with_kept_hardware
+from wizard.model.inputs.revisions import revision_to_start_from, revision_with_same_hardware
 from wizard.model.parts.catalogue import Catalogue
 from wizard.model.results.assessment import Assessment
 
@@ -37,7 +37,7 @@ def with_offered_hardware(
         assessment = replace(assessment, configured=prices.reprice_design(sized.pinned))
     if stored is not None:
         assessment = _with_given_parts(assessment, project, stored)
-    if revision_with_kept_hardware(project) is not None:
+    if revision_with_same_hardware(project) is not None:
         assessment = with_sent_hardware(assessment, project, context, prices, size_as_sent)
         return _with_part_states(assessment, project, lambda _: "sent")
     assessment = with_sold_hardware(assessment, context, prices)

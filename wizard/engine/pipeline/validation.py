@@ -9,7 +9,7 @@ from wizard.model.inputs.design_parts import DesignPart
 from wizard.model.inputs.held_subscriptions import describe_implausible_due_date
 from wizard.model.inputs.pins import CLUSTER_PINS, HARDWARE_PINS
 from wizard.model.inputs.project import Project
-from wizard.model.inputs.revisions import revision_with_kept_hardware
+from wizard.model.inputs.revisions import revision_with_same_hardware
 from wizard.model.inputs.site_settings import further_clusters
 from wizard.model.parts.catalogue import Catalogue
 from wizard.model.parts.configuration import MAX_CLUSTERS
@@ -83,7 +83,7 @@ def with_possible_pins(project: Project, catalogue: Catalogue) -> Project:
         for path, pins in project.pins_by_path.items():
             validate_pins(pins, catalogue, path)
     except InputFault:
-        if project.configuration is None and revision_with_kept_hardware(project) is None:
+        if project.configuration is None and revision_with_same_hardware(project) is None:
             raise
         return _without_part_pins(project)
     return project

@@ -11,7 +11,7 @@ from wizard.engine.requirements.assumptions import SUPPORTED_UPGRADES_RULE
 from wizard.engine.requirements.context import Context, build_context
 from wizard.model.inputs.answers import with_answers
 from wizard.model.inputs.project import Project, Revision
-from wizard.model.inputs.revisions import existing_as_sized, revision_with_kept_hardware
+from wizard.model.inputs.revisions import existing_as_sized, revision_with_same_hardware
 from wizard.model.parts.earlier_servers import EARLIER_SERVER_DATA
 from wizard.model.results.promised_figures import RACK_UNITS_PATH
 from wizard.model.values.rulebook import Rulebook
@@ -112,7 +112,7 @@ def inputs_of_last_revision(project: Project, rulebook: Rulebook) -> tuple[Proje
 
 def rules_for_sent_hardware(project: Project, rulebook: Rulebook) -> Rulebook:
     """Return the rules without the check of upgrades, if the project keeps hardware that was sent before that check."""
-    sent = revision_with_kept_hardware(project)
+    sent = revision_with_same_hardware(project)
     if sent is not None and predates_locations(sent):
         return rulebook.with_values({SUPPORTED_UPGRADES_RULE: 0})
     return rulebook

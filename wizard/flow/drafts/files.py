@@ -14,6 +14,7 @@ from wizard.model.inputs.shown_design import ShownDesign
 from wizard.model.results.assessment import Assessment
 from wizard.model.results.change_pricing import ChangePricer
 from wizard.model.values.text import Text
+from wizard.project.stored_hardware import with_released_parts_fixed
 
 
 @dataclass(frozen=True, slots=True)
@@ -41,11 +42,20 @@ def size_draft(path: Path | str, sizer: Sizer, on: date, *, keep_hardware: bool 
     """
     project, shown = open_project_file(Path(path))
     question = None
-    if shown is not None:
+    if shown is None:
+        project = with_sized_parts_fixed(project, sizer, on)
+    else:
         draft = continue_stored_draft(project, shown, sizer, on, keep_hardware)
         project = draft.project
         question = None if draft.question is None else draft.question.describe()
     return SizedDraft(project, sizer.size(project, on), question)
+
+
+def with_sized_parts_fixed(project: Project, sizer: Sizer, on: date) -> Project:
+    """Return a draft without a record, whose released parts are fixed as they are sized today."""
+    if not project.released_parts:
+        return project
+    return with_released_parts_fixed(project, sizer.size(project, on, depth="design").chosen)
 
 
 def continue_stored_draft(

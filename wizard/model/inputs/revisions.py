@@ -64,7 +64,7 @@ def continues_an_order(project: Project) -> bool:
     return is_accepted and revision_to_start_from(project) is not None
 
 
-def revision_with_kept_hardware(project: Project) -> Revision | None:
+def revision_with_same_hardware(project: Project) -> Revision | None:
     """Return the revision to start from, if no requirement at all has changed since."""
     if (sent := revision_to_start_from(project)) is None:
         return None
@@ -88,7 +88,7 @@ def _has_same_vms(one: Workload, other: Workload) -> bool:
 
 def keeps_hardware_without_standard(project: Project) -> bool:
     """Return whether the project keeps the hardware of a revision that was sent before there were design standards."""
-    sent = revision_with_kept_hardware(project)
+    sent = revision_with_same_hardware(project)
     return sent is not None and sent.standard is None
 
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping
 from typing import Any, Final, NamedTuple
 
-from wizard.model.inputs.design_parts import DesignPart
+from wizard.model.inputs.design_parts import DesignPart, parts_of
 from wizard.model.inputs.hand_changes import AMOUNTS, HandChange, Subject
 from wizard.model.inputs.project import Project
 from wizard.model.labels.names import join_texts, join_with_and
@@ -115,6 +115,15 @@ def resting_changes(project: Project, hardware: Configuration) -> list[HandChang
         if cluster is not None and not is_quoted(main_nodes(cluster)) and not is_met(change, cluster):
             resting.append(change)
     return resting
+
+
+def parts_to_fix_again(project: Project, hardware: Configuration) -> set[DesignPart]:
+    """Return the released parts that some hardware has found again for their changes by hand."""
+    main = project.main_cluster
+    found = {part.at(main) for part in parts_of(hardware)}
+    # A mesh has no switches for the chosen model, and must still get some when it grows.
+    lacking = {change.part(main) for change in resting_changes(project, hardware) if change.subject == "switch"}
+    return (found - lacking) & project.released_parts
 
 
 def name_changes(changes: Iterable[HandChange], parts: Mapping[str, Part]) -> Text | None:

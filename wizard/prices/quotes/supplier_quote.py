@@ -11,6 +11,7 @@ from typing import Any, Final, Literal
 from wizard.engine.evaluation.evaluate import evaluate
 from wizard.engine.hardware_changes.quoted import with_network_part, with_quoted_backup
 from wizard.flow.sizing import Sizer
+from wizard.model.inputs.answers import with_answer
 from wizard.model.inputs.design_parts import BACKUP_PART, DesignPart
 from wizard.model.inputs.offer_terms import OfferTerms, OwnPosition, SizedEdit
 from wizard.model.inputs.project import Project
@@ -288,6 +289,13 @@ def _fixed_parts(blocks: Sequence[QuoteBlock], design: Design) -> list[DesignPar
     parts = {"nodes": DesignPart("servers", main), "backup": BACKUP_PART}
     parts |= dict.fromkeys(_NETWORK_ROLES, DesignPart("switches", main))
     return [parts[block.role] for block in blocks if block.role in parts]
+
+
+def with_offer_markup(project: Project, percent: Decimal | None) -> Project:
+    """Return the project with a markup for the whole offer. It replaces the margin."""
+    if percent is not None:
+        project = with_answer(project, "offer.margin_percent", None)
+    return with_answer(project, "offer.markup_percent", percent)
 
 
 def with_offer_margin(project: Project, percent: Decimal | None) -> Project:

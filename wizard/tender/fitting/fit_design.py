@@ -48,7 +48,7 @@ from wizard.model.values.text import Text
 from wizard.offer.items.position_edits import change_terms
 from wizard.offer.scope.services import offer_rules, proposed_day_rate, usual_day_rate
 from wizard.persistence.home import read_text_setting
-from wizard.project.given_hardware import with_stated_standard
+from wizard.project.specified_hardware import with_stated_standard
 from wizard.tender.answering.answers import apply_bidder_answers, find_proof, propose_answer
 from wizard.tender.answering.confirmation import design_digest, record_hardware
 from wizard.tender.answering.fact_card import describe_lowered_facts

@@ -7,7 +7,7 @@ from functools import partial
 from PySide6.QtWidgets import QGridLayout, QWidget
 
 from wizard.choices.current_setup.hardware_ways import (
-    WAYS_WITH_KEPT_SERVERS,
+    WAYS_WITH_REUSED_SERVERS,
     has_reuse_rows,
     planned_clusters,
     with_way,
@@ -55,7 +55,7 @@ class ImportedDatastores(QWidget):
     def _keep(self, place: Place) -> None:
         project = self._session.project
         keeps_servers = any(
-            cluster.place == place and cluster.way in WAYS_WITH_KEPT_SERVERS for cluster in planned_clusters(project)
+            cluster.place == place and cluster.way in WAYS_WITH_REUSED_SERVERS for cluster in planned_clusters(project)
         )
         changed = with_way(project, place, "keep" if keeps_servers else "new-servers")
         self._session.apply_change(changed, Text("Existing storage"))

@@ -7,10 +7,11 @@ from typing import Final, get_args
 from PySide6.QtCore import Qt, Signal
 
 from wizard.choices.current_setup.array_outlook import clusters_to_decide
-from wizard.choices.current_setup.hardware_ways import PlannedCluster, has_reuse_rows, with_way
+from wizard.choices.current_setup.hardware_ways import PlannedCluster, has_reuse_rows
 from wizard.choices.current_setup.prices import TodayPrices
 from wizard.choices.current_setup.verdict import describe_verdict
 from wizard.choices.current_setup.way_facts import describe_way, way_hardware, way_title
+from wizard.choices.current_setup.way_prices import way_change
 from wizard.documents.drawings.equipment import equipment_scene
 from wizard.flow.outcome import offered_solution
 from wizard.inventory.places import Place
@@ -156,7 +157,7 @@ class HardwareWays(DecisionCard):
     def _choose(self, way: HardwareWay) -> None:
         cluster = self.cluster
         if cluster is not None and cluster.way != way:
-            self._session.apply_change(with_way(self._session.project, cluster.place, way), cluster.title(way))
+            self._session.apply_choice(way_change(cluster, way))
 
     def _on_selected(self) -> None:
         self.refresh()

@@ -31,7 +31,7 @@ from wizard.ui.widgets.base import (
     create_separator,
     show_immediately,
 )
-from wizard.ui.widgets.fields.budget import budget_accessor, budget_currency
+from wizard.ui.widgets.fields.budget import budget_currency
 from wizard.ui.widgets.fields.form import LineField
 from wizard.ui.widgets.site_layout import SiteLayoutCard
 from wizard.ui.widgets.tab_order import set_visual_tab_order
@@ -108,7 +108,6 @@ class QuestionsPage(Page):
             MoneyCodec(),
             unit=budget_currency(self.session),
             placeholder=tr("no limit"),
-            accessor=budget_accessor(self.session),
         ).without_label()
         self.register_refreshable(self._budget)
         self._budget_hint = create_label("", "caption", wrap=True)

@@ -78,7 +78,7 @@ class ClickQueue(QObject):
         if change.fault is not None and change.basis is not None and change.project is change.basis.project:
             self._report_refusal(localise(change.fault.faults[0]))
         self._session.end_edit()
-        self._session.apply_change(change.project, change.title)
+        self._session.apply_change(change.project, change.title, is_priced=True)
 
     def _report_refusal(self, reason: str) -> None:
         self._session.notice.emit(tr("Your choice was not applied: {reason}", reason=reason))

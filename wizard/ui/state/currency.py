@@ -12,7 +12,7 @@ from wizard.ui.text.parsers import set_amount_currency
 
 
 class AmountCurrency:
-    """Records in which currency amounts were entered, and converts them when the catalogue has another."""
+    """Converts the entered amounts when the catalogue has another currency."""
 
     def __init__(self, services: Services) -> None:
         self._services = services
@@ -20,13 +20,6 @@ class AmountCurrency:
         """The rate at which the project's amounts were converted for the catalogue, until the next edit."""
         self._catalogue_currency = ""
         """The catalogue's currency when the project last changed."""
-
-    def with_edit(self, before: Project, edited: Project) -> Project:
-        """Return an edited project that says in which currency its amounts are."""
-        self.conversion_note = None
-        if edited.offer == before.offer and edited.rules == before.rules:
-            return edited
-        return with_entered_currency(edited, entered_currency(before) or self._services.currency())
 
     def note_previous_catalogue(self, history: UndoHistory[Project]) -> None:
         """Mark the amounts with the currency of the previous catalogue, if the new one has another."""

@@ -76,7 +76,7 @@ class OpenProject(Undoable[Project, str], QObject):
         services = self.services
         return services.make_offer(project, assessment, on=services.today(), view=view, renew=renew)
 
-    def apply_change(self, project: Project, name: Text, key: str | None = None) -> None:
+    def apply_change(self, project: Project, name: Text, key: str | None = None, *, is_priced: bool = False) -> None:
         """Make ``project`` the current one; consecutive edits with the same ``key`` form one undo step."""
         raise NotImplementedError
 

@@ -10,7 +10,7 @@ from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QGridLayout, QWidget
 
 from wizard.documents.wording.formatting import Formatter, truncate_line
-from wizard.model.inputs.revisions import revision_with_kept_hardware
+from wizard.model.inputs.revisions import revision_with_same_hardware
 from wizard.model.sales.offer import Offer, OfferChange
 from wizard.model.values.money import ZERO
 from wizard.model.values.text import Text
@@ -103,7 +103,7 @@ class RevisionsRow(SubjectRow):
         today = self.session.services.today()
         if is_renewable(project, today):
             return tr("Revision {label} was valid until {day}.", label=sent.label, day=sent.valid_until)
-        if offer.draft and revision_with_kept_hardware(project) is not None:
+        if offer.draft and revision_with_same_hardware(project) is not None:
             return tr(
                 "Revision {label} is a draft, with the hardware of {sent}. Changes:",
                 label=offer.revision,
@@ -119,7 +119,7 @@ class RevisionsRow(SubjectRow):
 
     def _next_revisions(self, offer: Offer | None) -> Iterator[QuickAnswer]:
         session = self.session
-        if revision_with_kept_hardware(session.project) is None:
+        if revision_with_same_hardware(session.project) is None:
             return
         if offer is not None and not offer.draft:
             text = Text("Same hardware at today’s prices")

@@ -6,16 +6,14 @@ from decimal import Decimal
 
 from PySide6.QtWidgets import QHBoxLayout, QWidget
 
-from wizard.model.inputs.answers import with_answer
 from wizard.model.inputs.offer_terms import OfferTerms
-from wizard.model.inputs.project import Project
 from wizard.model.sales.offer import Costing, Offer
 from wizard.model.sales.selling_price import margin_of_markup
 from wizard.model.values.text import Text
 from wizard.offer.checks.open_points import is_about_costs
 from wizard.offer.checks.send_checks import group_remarks_by_reason
 from wizard.offer.editing.usual_terms import USUAL_MARGIN_SETTING, read_usual_margin
-from wizard.prices.quotes.supplier_quote import with_offer_margin
+from wizard.prices.quotes.supplier_quote import with_offer_margin, with_offer_markup
 from wizard.ui.offer.items.side_cards import PercentField, SideCard, SidePanel
 from wizard.ui.state.session import Session
 from wizard.ui.text import i18n
@@ -26,12 +24,6 @@ from wizard.ui.widgets.base import create_button, create_label, create_separator
 from wizard.ui.widgets.fields.form import ValueAccessor
 from wizard.ui.widgets.fields.project_fields import ProjectFields, create_field, create_line_field
 from wizard.ui.widgets.tables.sums import TotalLine, TotalsList
-
-
-def _with_markup(project: Project, percent: Decimal | None) -> Project:
-    if percent is not None:
-        project = with_answer(project, "offer.margin_percent", None)
-    return with_answer(project, "offer.markup_percent", percent)
 
 
 def margin_placeholder(terms: OfferTerms) -> str:
@@ -86,7 +78,7 @@ class MarginCard(SideCard):
         hint = tr(
             "Based on the purchase price, if it is known and no selling price is set. The customer does not see this."
         )
-        accessor = ValueAccessor(lambda project: project.offer.markup_percent, _with_markup)
+        accessor = ValueAccessor(lambda project: project.offer.markup_percent, with_offer_markup)
         markup = create_line_field(self._session, "offer.markup_percent", accessor)
         paths = ("offer.usual_margin_percent", "offer.margin_floor_percent", "offer.margin_reason")
         self._fields = ProjectFields(self._session, markup, *paths, columns=1)

@@ -8,7 +8,7 @@ from typing import Final
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QHBoxLayout, QVBoxLayout
 
-from wizard.choices.current_setup.upgrade_prices import price_upgrade_options, with_upgrade_option
+from wizard.choices.current_setup.upgrade_prices import price_upgrade_options, upgrade_change
 from wizard.choices.current_setup.verdict import UpgradeOption, unpriced_items_note, upgrade_options
 from wizard.model.results.assessment import Assessment
 from wizard.model.results.change_pricing import ChangePricer, PricedChange
@@ -91,7 +91,7 @@ class ExtensionCard(Card):
 
     def _on_select(self) -> None:
         if self._choice is not None and not self._choice.chosen:
-            self._session.apply_change(with_upgrade_option(self._session.project, self._choice.way), self._choice.title)
+            self._session.apply_choice(upgrade_change(self._choice))
 
 
 class ExtensionCards(ResponsiveColumns):
