@@ -222,6 +222,37 @@ def trials_of(deal):
     return {trial.remedy.key: trial for trial in find_remedies(deal.project, deal.offer.topology, SIZER.size, DAY)}
 
 
+def with_fixed_hardware(deal):
+    return Deal(deal.project.model_copy(update={"configuration": deal.hardware}))
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("fix", [with_fixed_hardware, lambda deal: deal.type_server_price(9_000)])
+def test_a_second_card_for_a_mesh_names_its_switches_whether_the_servers_stay_or_not(fix):
+    deal = deal_with_vms(10, 2, 8, 120)
+    title = "A second network card, with switches"
+    assert fix_prices(deal)[title] == (4366, 0)
+    assert fix_prices(fix(deal))[title] == (4366, 0)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("vms", "answers"),
+    [
+        ((10, 2, 8, 120), {}),
+        ((8, 2, 8, 80), {"availability": {"rpo_minutes": 15}}),
+        ((25, 2, 8, 300), {"preferences": {"standard": "economy"}}),
+    ],
+)
+def test_fixed_hardware_has_the_same_remedies(vms, answers):
+    deal = deal_with_vms(*vms, **answers)
+    trials = trials_of(with_fixed_hardware(deal))
+    assert list(trials) == list(trials_of(deal))
+    for trial in trials.values():
+        assert trial.change.project.has_fixed_servers
+        assert Deal(trial.change.project).total == trial.after.total_net
+
+
 @pytest.mark.slow
 def test_nvme_drives_cost_no_more_than_the_recommended_design_that_has_them():
     recommended = deal_with_vms(50, 4, 16, 280)

@@ -10,6 +10,7 @@ from decimal import Decimal
 from functools import partial
 
 from wizard.choices.availability.failure_levels import LEVEL_TITLES, achieved_failure_level
+from wizard.choices.configurator.keeping import pricer_of, replaceable_servers
 from wizard.choices.fixes.equal_hardware import changes_hardware, distinct_remedies, with_shared_effects
 from wizard.choices.fixes.remedy_sites import with_sites_named
 from wizard.choices.fixes.remedy_table import REMEDY_RULES, RemedyRule
@@ -19,6 +20,7 @@ from wizard.choices.fixes.upgrades import (
     describe_new_nodes,
     describe_other_nodes,
     further_node_title,
+    with_switches_named,
 )
 from wizard.choices.purchases import Purchase, keeps_nodes, replaces_hardware
 from wizard.choices.results.fact_changes import describe_worse_facts
@@ -27,6 +29,7 @@ from wizard.engine.hardware_changes.additions import with_requested_backup
 from wizard.flow.offers import make_offer
 from wizard.flow.outcome import main_site_design
 from wizard.model.inputs.answers import with_answers
+from wizard.model.inputs.design_parts import DesignPart
 from wizard.model.inputs.offer_terms import EMPTY_PARTICULARS, OPTIONAL_TERMS, OfferMode
 from wizard.model.inputs.project import Customer, Project
 from wizard.model.inputs.revisions import is_unchanged_since_sent
@@ -58,6 +61,7 @@ from wizard.offer.items.remedy_options import (
     without_remedy_option,
 )
 from wizard.offer.revision_labels import with_next_revision
+from wizard.project.stored_hardware import offered_hardware, release_parts
 
 _UPGRADES_OF_NODES = ("healing", "switches", "cards", "ceph-ports")
 _SIMPLE_ADDITIONS = ("backup", "offsite", "offline", "ups")
@@ -184,12 +188,30 @@ def find_remedies(
         is_ordered = any(line.counted for line in remedy_option_lines(offer, rule.key))
         if is_ordered:
             continue
-        pricer = ChangePricer(without_remedy_option(project, rule.key), assessment, size, offer.date)
+        pricer = pricer_of(without_remedy_option(project, rule.key), assessment, size, offer.date)
         with progress_stage(number, number + 1, total=len(rules)):
-            best = min(_try_remedy(rule, offer, pricer), key=_trial_sort_key, default=None)
+            best = _best_trial(rule, offer, pricer)
         if best is not None and not _repeats_further_node(best, trials) and not _saves_nothing(best):
             trials.append(best)
     return tuple(with_shared_effects(trials))
+
+
+def _best_trial(rule: RemedyRule, offer: Offer, pricer: ChangePricer) -> RemedyTrial | None:
+    """Return the best purchase for a rule. Fixed servers to which nothing can be added are sized again for it."""
+    trials = list(_try_remedy(rule, offer, pricer))
+    if not trials and (parts := _replaceable_parts(pricer.project, offer.sized)):
+        released = replace(pricer, project=release_parts(pricer.project, parts))
+        for trial in _try_remedy(rule, offer, released):
+            trials.append(replace(trial, change=replace(trial.change, basis=pricer)))
+    return min(trials, key=_trial_sort_key, default=None)
+
+
+def _replaceable_parts(project: Project, design: Design) -> list[DesignPart]:
+    """Return the fixed servers that a search may replace. Those without switches must be free to get some."""
+    hardware = offered_hardware(design)
+    servers = list(replaceable_servers(project, hardware))
+    unswitched = {cluster.key for cluster in hardware.clusters if not cluster.switch_sets}
+    return [*servers, *(DesignPart("switches", part.cluster) for part in servers if part.cluster in unswitched)]
 
 
 def _saves_nothing(trial: RemedyTrial) -> bool:
@@ -300,22 +322,33 @@ def _sized_quantities(offer: Offer) -> dict[str, int]:
     return quantities
 
 
-def _build_remedy(key: RemedyKey, purchase: Purchase, before: Offer, after: Offer) -> Remedy:
-    title = purchase.title
+def _name_remedy(key: RemedyKey, purchase: Purchase, before: Offer, after: Offer) -> Text:
+    """Return the title of a purchase, which says what it adds to this design."""
     if purchase.key == "takeover":
-        title = LEVEL_TITLES[achieved_failure_level(after.sized)]
         if (before.sized.node_count, after.sized.node_count) == (1, 2):
-            title = Text("A second server")
+            return Text("A second server")
+        return LEVEL_TITLES[achieved_failure_level(after.sized)]
+    if _completes_offsite_copy(purchase, before):
+        return Text("Off-site copy of all VMs")
+    if key == "backup" and offer_facts(after).backup.has_second_server:
+        return Text("Backup, with a copy on a second server")
+    if key == "healing":
+        return further_node_title(before.sized, after.sized)
+    if key == "switches":
+        return added_switches_title(before.sized, after.sized)
+    if key == "cards":
+        return with_switches_named(purchase.title, before.sized, after.sized)
+    return purchase.title
+
+
+def _completes_offsite_copy(purchase: Purchase, before: Offer) -> bool:
+    return purchase.key == "offsite-server" and before.sized.syncs_standby_only
+
+
+def _build_remedy(key: RemedyKey, purchase: Purchase, before: Offer, after: Offer) -> Remedy:
     effect = _describe_effect(key, purchase.effect, after)
-    if purchase.key == "offsite-server" and before.sized.syncs_standby_only:
-        title = Text("Off-site copy of all VMs")
+    if _completes_offsite_copy(purchase, before):
         effect = Text("The backup server at the standby site also receives the other VMs.")
-    elif key == "backup" and offer_facts(after).backup.has_second_server:
-        title = Text("Backup, with a copy on a second server")
-    elif key == "healing":
-        title = further_node_title(before.sized, after.sized)
-    elif key == "switches":
-        title = added_switches_title(before.sized, after.sized)
     elif key == "ceph-ports":
         effect = describe_faster_rebuild(before.sized, after.sized)
     is_alternative = not _only_adds(before, after)
@@ -329,7 +362,7 @@ def _build_remedy(key: RemedyKey, purchase: Purchase, before: Offer, after: Offe
         effect = join_texts((effect, *worse), " ")
     return Remedy(
         key=key,
-        title=title,
+        title=_name_remedy(key, purchase, before, after),
         is_alternative=is_alternative,
         effect=effect,
         mends=(),

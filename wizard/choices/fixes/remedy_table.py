@@ -239,7 +239,12 @@ REMEDY_RULES = (
         (upgrades.RESIZED_WITH_FURTHER_NODE, upgrades.EQUAL_NODE),
         max_sites=1,
     ),
-    RemedyRule("cards", (ONE_CARD_RULE,), (upgrades.SECOND_CARD, upgrades.SECOND_CARD_IN_LARGER_SERVER), max_sites=1),
+    RemedyRule(
+        "cards",
+        (ONE_CARD_RULE,),
+        (upgrades.SECOND_CARD, upgrades.SECOND_CARD_WITH_SWITCHES, upgrades.SECOND_CARD_IN_LARGER_SERVER),
+        max_sites=1,
+    ),
     _remedy(
         (MEMORY_LIMIT_RULE,),
         Purchase(

@@ -13,6 +13,7 @@ from wizard.engine.hardware_changes.additions import (
     with_requested_networks,
     with_second_cards,
     with_slots_for_second_cards,
+    with_switches_and_second_cards,
     with_topology,
 )
 from wizard.flow.outcome import count_new_switches, main_site_design
@@ -64,6 +65,12 @@ def _ask_for_further_node(project: Project, design: Design) -> AnswerChanges | N
 
 def _ask_for_switches(_project: Project, _design: Design) -> AnswerChanges:
     return {"preferences.topology": Topology.HCI_CEPH}
+
+
+def _ask_for_cards_and_switches(project: Project, design: Design) -> AnswerChanges | None:
+    if design.keeps_servers or main_site_design(design).topology is not Topology.HCI_CEPH_MESH:
+        return None
+    return {**_ask_for_switches(project, design), "preferences.two_cards": True}
 
 
 def _keeps_class(before: Design, after: Design) -> bool:
@@ -131,6 +138,12 @@ def added_switches_title(before: Design, after: Design) -> Text:
     return SWITCHES.title
 
 
+def with_switches_named(title: Text, before: Design, after: Design) -> Text:
+    """Return the title of a purchase, which also names the switches if these replace a mesh."""
+    gains_switches = main_site_design(before).topology is Topology.HCI_CEPH_MESH and _has_switches(before, after)
+    return Text("{node}, with switches", node=title) if gains_switches else title
+
+
 def further_node_title(before: Design, after: Design) -> Text:
     """Return the name of a design with a further node: what it adds, or what it has in place of the offered nodes."""
     old = main_site_design(before)
@@ -139,8 +152,7 @@ def further_node_title(before: Design, after: Design) -> Text:
     if old.rooms:
         return Text("One more node at each site")
     title = Text("A fourth node") if old.node_count == _MESH_NODES else Text("One more node")
-    gains_switches = old.topology is Topology.HCI_CEPH_MESH and _has_switches(before, after)
-    return Text("{node}, with switches", node=title) if gains_switches else title
+    return with_switches_named(title, before, after)
 
 
 def describe_other_nodes(design: Design) -> Text:
@@ -202,6 +214,10 @@ SECOND_CARD = Purchase(
     with_second_cards,
     _only_adds,
 )
+SECOND_CARD_WITH_SWITCHES = Purchase(
+    "cards-switches", SECOND_CARD.title, SECOND_CARD.effect, _ask_for_cards_and_switches, with_switches_and_second_cards
+)
+"""A mesh has one cable between two nodes, so only switches let Ceph survive the failure of a card."""
 SECOND_CARD_IN_LARGER_SERVER = Purchase(
     "cards-server",
     Text("Servers with a second network card"),

@@ -177,6 +177,12 @@ def with_second_cards(hardware: Configuration, context: Context) -> Iterator[Con
     return _in_each_cluster(hardware, context, change)
 
 
+def with_switches_and_second_cards(hardware: Configuration, context: Context) -> Iterator[Configuration]:
+    """Yield the hardware with switches in place of a mesh, and with the cards that the answers ask for."""
+    for switched in with_topology(Topology.HCI_CEPH_MESH, Topology.HCI_CEPH, hardware, context):
+        yield from with_second_cards(switched, context)
+
+
 def with_slots_for_second_cards(hardware: Configuration, context: Context) -> Iterator[Configuration]:
     """Yield the hardware with the cards that the answers ask for, in a server model that has the slots."""
 
