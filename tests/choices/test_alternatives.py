@@ -126,7 +126,8 @@ def test_too_few_drives_by_hand_change_no_other_topology(found):
     edited = alternatives(deal_of(30).editor().set("drives_per_node", 3).project)
     assert edited.designs[0].problem is not None
     assert totals(edited) == totals(found) != {}
-    assert not any(design.change.project.has_fixed_servers for design in edited.designs[1:])
+    others = [design.change.project for design in edited.designs[1:]]
+    assert [other.has_fixed_servers for other in others] == [bool(other.hand_changes) for other in others]
     assert [name for name, _ in edited.impossible] == [name for name, _ in found.impossible]
     assert not any("Data loss" in str(reasons) for _, reasons in edited.impossible)
 

@@ -217,7 +217,7 @@ def test_a_compared_topology_costs_what_its_row_gives_without_changes_by_hand(is
     pricer = ChangePricer(project, size(project), bundled_sizer().size, DAY)
     shown = price_topology(Topology.CLUSTER_SHARED, bundled_sizer(), pricer)
     assert total(chosen) == shown.total_net != total(project)
-    assert not shown.project.has_fixed_servers
+    assert shown.project.has_fixed_servers is is_fixed
     assert bool(shown.project.unnamed_designs) is is_fixed
 
 
