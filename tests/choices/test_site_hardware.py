@@ -81,3 +81,12 @@ def test_a_backup_server_that_was_chosen_by_hand_gets_its_copy_at_the_standby_si
 
 def server_of_backup(servers):
     return servers.chassis, servers.pools
+
+
+def test_one_node_per_room_gets_the_memory_that_was_chosen_by_hand():
+    deal = deal_of(10).plus("memory_per_node")
+    (memory,) = (change.value for change in deal.project.hand_changes)
+    deal.choose(price_row_click(deal.pricer, "pair", ENGLISH))
+    (nodes,) = {nodes.memory_bytes for nodes in deal.design.nodes if nodes.role == "compute"}
+    assert (deal.design.topology, deal.design.blockers, nodes >= memory) == ("two-node-replicated", (), True)
+    assert deal.project.has_fixed_servers
