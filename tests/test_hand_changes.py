@@ -470,3 +470,13 @@ def test_smaller_drives_come_in_the_number_that_the_data_needs():
     (changed,) = deal.set("drive", smaller.id).hardware.clusters[0].groups[0].pools
     assert (changed.drives[0].part.id, deal.design.blockers) == (smaller.id, ())
     assert pool.drive_count < changed.drive_count <= 2 * pool.drive_count
+
+
+@pytest.mark.slow
+def test_a_cheaper_design_is_offered_beside_a_blocker():
+    deal = deal_of(60).plus("drives_per_node")
+    deal.answer({"workload.groups.0.count": 4, "workload.groups.0.disk": "4 TiB", "workload.groups.0.storage": "flash"})
+    assert deal.design.blockers
+    total = deal.total
+    deal.choose(deal.redesign())
+    assert (deal.design.blockers, deal.total < total) == ((), True)

@@ -71,11 +71,13 @@ def _price_smaller_servers(pricer: ChangePricer, offered: Design) -> PricedChang
     servers = list(replaceable_servers(project, offered_hardware(offered)))
     # The warning on servers of another manufacturer has this button already.
     is_mixed = any(finding.key == OTHER_MANUFACTURER_KEY for finding in offered.findings)
-    if not servers or is_mixed or offered.blockers or is_unchanged_since_sent(project):
+    if not servers or is_mixed or is_unchanged_since_sent(project):
         return None
     released = release_parts(project, servers)
     priced = pricer.price(Change.to(released, "size-again", SIZE_AGAIN))
     if priced.design is None or not priced.saves(project_rules(project)("choice.suggestion_saving")):
+        return None
+    if offered.blockers and priced.design.blockers:
         return None
     sentences = [Text("A new design with your changes by hand costs less."), summarise_changes(offered, priced.design)]
     # The changes by hand may make smaller servers miss a rule. That is named, so that the saving is not hidden.
