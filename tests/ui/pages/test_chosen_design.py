@@ -75,7 +75,8 @@ def test_blockers_come_first_until_they_are_resolved(show: Show) -> None:
         person = show(case)
         is_blocked = case in BLOCKED
         blockers = [f"✕ {finding.text}" for finding in person.session.assessment.chosen.blockers]
-        assert sorted(blocker_texts(person)) == sorted(blockers)
+        # The details of a priced fix follow on further lines.
+        assert sorted(text.splitlines()[0] for text in blocker_texts(person)) == sorted(blockers)
         first = configurator(person).notices.rows[0]
         assert (first.isVisible() and first.property("level") == "blocker") == is_blocked
         assert configurator(person).lead.text() == str(person.session.assessment.chosen.explanation)
