@@ -236,3 +236,23 @@ def test_a_part_that_the_reader_lacks_is_not_on_request_and_an_edit_reprices_not
     assert (opened.total, opened.offer.draft) == (deal.total, deal.offer.draft)
     assert [line.part for line in opened.design.bill if line.on_request] == []
     assert opened.terms(valid_days=20).total == deal.total
+
+
+def test_a_part_inside_a_priced_server_keeps_its_note_but_not_its_price():
+    deal = deal_of(12)
+    deal.apply(change_position(deal.project, deal.line("nodes", "cpus"), unit_net=Decimal(7_003), note="Tray"))
+    deal.type_server_price(15_000)
+    assert [edit.unit_net for edit in deal.project.offer.edits] == [7_003]
+    assert [(edit.note, edit.unit_net) for edit in embedded(deal).offer.edits] == [("Tray", None)]
+
+
+def test_an_earlier_revision_keeps_the_prices_that_it_printed():
+    deal = deal_of(12).type_server_price(15_000)
+    deal.apply(change_position(deal.project, deal.line("backup", "cpus"), unit_net=Decimal(444)))
+    deal.apply(change_position(deal.project, deal.line("network", "cables"), unit_net=Decimal(0)))
+    deal.apply(change_group(deal.project, "backup", discount_percent=Decimal(5)))
+    (revision,) = embedded(deal.send().terms(discount_percent=Decimal(2))).revisions
+    terms = revision.asked.offer
+    assert [price.unit_net for price in terms.server_prices] == [15_000]
+    assert sorted(edit.unit_net for edit in terms.edits) == [0, 444]
+    assert [(group.group, group.discount_percent) for group in terms.groups] == [("backup", 5)]
