@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from dataclasses import replace
+from typing import Any
 
 from wizard.engine.backup.planning import plan_backup, resolve_backup
 from wizard.engine.bill_edits.quantity import with_backup
@@ -27,7 +29,10 @@ from wizard.model.values.text import Text
 def set_backup_part(
     configuration: Configuration, pin: str, part: str, context: Context
 ) -> tuple[Configuration, Reasons]:
-    """Return the hardware with a part in its backup servers. Their other part stays if they still hold the backups."""
+    """Return the hardware with a part in its backup servers. Their other part stays if they still hold the backups.
+
+    Drives do not stay if they would need further servers of the chosen model, and other drives would need fewer.
+    """
     backup = configuration.backup
     chosen = context.catalogue.parts[part]
     assert backup is not None
@@ -37,17 +42,28 @@ def set_backup_part(
         moved = backup.changed(servers=with_dependent_parts(servers, StorageKind.ZFS, context))
         if _fault(moved := backup_with_fitting_options(moved, context), context) is None:
             return configuration.changed(backup=_with_equal_copy(moved, backup, context)), {}
-    for pins in ({**backup_values(configuration), pin: part}, {**dict.fromkeys(BACKUP_PINS), pin: part}):
-        plan = plan_backup(SearchCache(replace(context, answers=replace(context.answers, **pins))))
-        if plan is None or plan.server is None:
-            continue
-        servers = plan.server.machine.changed(count=plan.servers_per_location * backup.equal_locations)
-        ported = servers.with_ports_of(backup.servers)
-        servers = servers if any(machine_faults(ported, StorageKind.ZFS, context)) else ported
-        if _fault(changed := backup_with_fitting_options(backup.changed(servers=servers), context), context) is None:
-            changed = _with_equal_copy(changed, backup, context)
-            return with_backup(configuration, changed, context), dict.fromkeys(BACKUP_PINS, reason)
-    raise InputFault(Text("No backup server with this part holds the backups."))
+    changed = _planned_with({**backup_values(configuration), pin: part}, backup, context)
+    may_replace_drives = isinstance(chosen, Platform) and context.answers.backup_drive is None
+    if changed is None or (may_replace_drives and changed.count > backup.count):
+        anew = _planned_with({**dict.fromkeys(BACKUP_PINS), pin: part}, backup, context)
+        if changed is None or (anew is not None and anew.count < changed.count):
+            changed = anew
+    if changed is None:
+        raise InputFault(Text("No backup server with this part holds the backups."))
+    changed = _with_equal_copy(changed, backup, context)
+    return with_backup(configuration, changed, context), dict.fromkeys(BACKUP_PINS, reason)
+
+
+def _planned_with(pins: Mapping[str, Any], backup: BackupConfiguration, context: Context) -> BackupConfiguration | None:
+    """Return the backup with servers that are planned for these pins; None if no such servers suffice."""
+    plan = plan_backup(SearchCache(replace(context, answers=replace(context.answers, **pins))))
+    if plan is None or plan.server is None:
+        return None
+    servers = plan.server.machine.changed(count=plan.servers_per_location * backup.equal_locations)
+    ported = servers.with_ports_of(backup.servers)
+    servers = servers if any(machine_faults(ported, StorageKind.ZFS, context)) else ported
+    changed = backup_with_fitting_options(backup.changed(servers=servers), context)
+    return changed if _fault(changed, context) is None else None
 
 
 def _with_equal_copy(
