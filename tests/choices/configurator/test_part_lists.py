@@ -1,4 +1,4 @@
-"""The lists of parts are short, and every price that a row announces comes true."""
+"""The lists of parts have the seller's own and a few others, and every price that a row announces comes true."""
 
 from functools import cache
 
@@ -8,12 +8,14 @@ from hypothesis import strategies as st
 
 from tests.support.changing_prices import sizer_with_own
 from tests.support.days import DAY
-from tests.support.deals import deal_of, with_budget
+from tests.support.deals import Deal, deal_of, own_price_sizer, with_budget
+from tests.support.engine.chosen_designs import project_of
 from wizard.choices.configurator.part_lists import PartList
 from wizard.choices.configurator.row_prices import price_parts, price_steps
 from wizard.choices.configurator.rows import design_values
-from wizard.engine.hardware_changes.change import stepped_cluster
+from wizard.engine.hardware_changes.change import changed_cluster, stepped_cluster
 from wizard.engine.hardware_changes.cluster_edit import ClusterEdit
+from wizard.model.results.capacity_summary import backup_row
 from wizard.model.values.faults import InputFault
 
 DEALS = {
@@ -29,11 +31,24 @@ def cluster_of(deal):
 
 def part_list(deal, kind):
     parts = deal.sizer.offered(deal.project, kind)
-    return PartList(parts, cluster_of(deal), deal.sizer.catalogue, deal.project.preferences.vendor)
+    cluster = cluster_of(deal) if deal.design.has_nodes else None
+    return PartList(parts, cluster, deal.sizer.catalogue, deal.project.preferences.vendor)
 
 
 def shortlist(deal, kind):
-    return part_list(deal, kind).shortlist(design_values(deal.design)[kind])
+    offered = design_values(deal.design)[kind]
+    if kind == "backup_platform":
+        return part_list(deal, kind).backup_shortlist(offered, deal.hardware)
+    return part_list(deal, kind).shortlist(offered)
+
+
+def listed_ids(deal, kind):
+    return [part.id for part in shortlist(deal, kind)]
+
+
+def backup_price(deal, server_id):
+    (price,) = price_parts(deal.pricer, deal.editor(), "backup_platform", [server_id])
+    return price
 
 
 def total_after(deal, edit):
@@ -44,8 +59,8 @@ def total_after(deal, edit):
 @pytest.mark.parametrize("name", DEALS)
 def test_every_announced_change_comes_true(name):
     deal = DEALS[name]()
-    for kind in ("cpu", "platform", "drive"):
-        ids = [part.id for part in shortlist(deal, kind)]
+    for kind in ("cpu", "platform", "drive", "backup_platform"):
+        ids = listed_ids(deal, kind)
         assert 3 <= len(ids) <= 8
         assert design_values(deal.design)[kind] in ids
         for price in price_parts(deal.pricer, deal.editor(), kind, ids):
@@ -77,6 +92,84 @@ def test_the_chosen_manufacturer_and_own_parts_come_first():
         are_dell = [server.is_made_by("Dell") for server in servers]
         assert are_dell == sorted(are_dell, reverse=True)
     assert part_list(deal, "cpu").ranked()[0].id == "epyc-9655p"
+
+
+def can_be_built(cluster, pin, part):
+    try:
+        changed_cluster(cluster, pin, part.id)
+    except InputFault:
+        return False
+    return True
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("kind", ["platform", "cpu"])
+def test_every_own_part_that_can_be_built_is_listed(kind):
+    deal = deal_of(30, sizer=own_price_sizer(1))
+    cluster = cluster_of(deal)
+    parts = deal.sizer.offered(deal.project, kind)
+    buildable = {part.id for part in parts if can_be_built(cluster, kind, part)}
+    assert len(buildable) > 10
+    assert buildable <= set(listed_ids(deal, kind))
+
+
+def test_own_processors_of_another_make_precede_the_examples():
+    own = ("xeon-4514y", "epyc-9124", "epyc-9655p")
+    deal = deal_of(30, sizer=sizer_with_own(*own), preferences__cpu="epyc-9354p")
+    listed = listed_ids(deal, "cpu")
+    assert listed[:3] == ["epyc-9124", "epyc-9655p", "xeon-4514y"]
+    assert "epyc-9354p" in listed
+
+
+def test_own_parts_are_left_out_if_bays_or_sockets_rule_them_out():
+    sizer = sizer_with_own("sr635-v3", "sr665-v3", "dl145-g11", "xeon-4514y", "epyc-9124")
+    deal = deal_of(30, sizer=sizer, preferences__platform="sr635-v3", preferences__drives_per_node=4)
+    assert listed_ids(deal, "platform")[:2] == ["sr635-v3", "sr665-v3"]
+    assert "dl145-g11" not in listed_ids(deal, "platform"), "it has two bays"
+    assert "xeon-4514y" not in listed_ids(deal, "cpu"), "the project prescribes a server for AMD"
+
+
+def test_the_backup_list_has_the_own_servers_that_may_hold_backups_and_three_examples():
+    own = {"r760xd2", "alletra-4120", "sr665-v3"}
+    deal = deal_of(30, sizer=sizer_with_own(*own, "r770"))
+    listed = listed_ids(deal, "backup_platform")
+    assert set(listed[:3]) == own
+    assert "r770" not in listed, "it is only for nodes"
+    assert {"backup-2u-8lff", "backup-2u-12lff", "backup-4u-36lff"} <= set(listed)
+
+
+def test_the_backup_list_keeps_to_the_named_manufacturer():
+    deal = deal_of(30, sizer=sizer_with_own("r760xd2", "alletra-4120"), preferences__vendor="Dell")
+    servers = shortlist(deal, "backup_platform")
+    assert servers[0].id == "r760xd2"
+    assert all(server.is_made_by("Dell") for server in servers)
+
+
+def test_a_backup_server_gets_other_drives_before_it_is_bought_twice():
+    deal = deal_of(30, preferences__backup_drive="ssd-nvme-ri-1.92tb")
+    prescribed = backup_price(deal, "backup-2u-12lff")
+    assert str(prescribed.describe_effects()).startswith("Needs 2 servers instead of 1.")
+    deal = deal_of(30).set("backup_drive", "ssd-nvme-ri-1.92tb").plus("memory_per_node")
+    price = backup_price(deal, "backup-2u-12lff")
+    assert price.design.backup.servers == 1
+    assert str(price.describe_effects()).startswith("Comes with 2 × 8 TB HDD")
+
+
+def test_a_backup_server_without_nodes_has_a_priced_list():
+    deal = Deal(project_of("backup-only"))
+    assert not deal.design.has_nodes
+    price = backup_price(deal, listed_ids(deal, "backup_platform")[-1])
+    total = deal.total
+    deal.set("backup_platform", price.change.key)
+    assert price.change.difference_net == deal.total - total != 0
+    assert price.utilisation() == ("backup", backup_row(deal.design).load)
+
+
+def test_a_backup_server_without_vms_states_its_capacity_instead_of_a_utilisation():
+    answers = {"workload__groups": [], "preferences__nodes_per_site": 3, "backup__min_capacity": "60 TB"}
+    price = backup_price(deal_of(**answers), "backup-4u-36lff")
+    assert price.utilisation() is None
+    assert f"Holds {price.design.backup.usable_bytes / 2**40:.0f}" in str(price.describe_effects())
 
 
 @cache

@@ -8,14 +8,18 @@ from dataclasses import replace
 import pytest
 from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest
-from PySide6.QtWidgets import QPushButton
+from PySide6.QtWidgets import QPushButton, QWidget
+from pytestqt.qtbot import QtBot
 
+from tests.support.engine.chosen_designs import project_of
 from tests.support.offers.configurator import example
 from tests.support.ui.person import Person
 from wizard.app import build_services
-from wizard.flow.steps import StepId
+from wizard.documents.wording.formatting import Formatter
+from wizard.flow.steps import StepId, new_project
 from wizard.model.inputs.project import Project
 from wizard.model.parts.catalogue import Part
+from wizard.model.values.text import ENGLISH
 from wizard.persistence.catalogues import bundled_catalogue
 from wizard.ui.configurator.part_field import PartField
 from wizard.ui.widgets.fields.part_picker import PartCells, PartPicker
@@ -40,8 +44,8 @@ def person(open_window: Callable[..., Person]) -> Person:
     return person
 
 
-def open_picker(person: Person, keys: str) -> PartPicker:
-    field = person.field("preferences.cpu")
+def open_picker(person: Person, keys: str, pin: str = "cpu") -> PartPicker:
+    field = person.field(f"preferences.{pin}")
     assert isinstance(field, PartField)
     field.combo.setFocus()
     QTest.keyClicks(field.combo, keys)
@@ -126,3 +130,53 @@ def test_a_part_is_chosen_by_keyboard_and_reset_to_automatic(person: Person) -> 
     assert cluster.groups[0].cpus.part.id == picker.model.all_records()[1].id
     person.click(person.found(QPushButton, "release-part-servers"))
     assert not person.session.project.fixed_parts
+
+
+@pytest.mark.slow
+def test_a_backup_server_is_chosen_at_the_announced_price(open_window: Callable[..., Person]) -> None:
+    person = open_window(build_services())
+    person.session.open(project_of("backup-only"), None)
+    person.wait()
+    person.go(StepId.DESIGN)
+    person.click(person.found(QPushButton, "more-hardware"))
+    picker = open_picker(person, " ", "backup_platform")
+    wait_for_all_prices(person, picker)
+    *_, largest = row_texts(picker)
+    assert largest[1:3] == ["40", "36"]
+    last_row = picker.model.rowCount() - 1
+    spoken = picker.model.index(last_row, 0).data(Qt.ItemDataRole.AccessibleTextRole)
+    assert "Bays 40, 3.5-inch bays 36, Storage used " in spoken
+    total = person.session.offer_total()
+    picker.view.selectRow(last_row)
+    QTest.keyClick(picker.view, Qt.Key.Key_Return)
+    person.wait()
+    assert largest[CHANGE] == f"{person.session.offer_total() - total:+,.0f}"
+
+
+@pytest.mark.slow
+def test_without_a_design_the_backup_server_becomes_a_requirement(open_window: Callable[..., Person]) -> None:
+    person = open_window(build_services())
+    person.session.open(new_project(), None)
+    person.go(StepId.DESIGN)
+    picker = open_picker(person, " ", "backup_platform")
+    assert {row[CHANGE] for row in row_texts(picker)} == {""}
+    QTest.keyClick(picker.search_edit, Qt.Key.Key_Return)
+    assert person.session.project.preferences.backup_platform == "backup-2u-8lff"
+
+
+def test_a_long_list_stays_on_the_screen_and_its_visible_rows_are_priced_first(qtbot: QtBot) -> None:
+    field = QWidget()
+    qtbot.addWidget(field)
+    field.setFixedSize(200, 30)
+    processors = bundled_catalogue().cpus
+    picker = PartPicker(field, "Processor", "cpu")
+    picker.set_parts(processors, processors, Formatter(ENGLISH, "EUR"))
+    picker.open_at(field, processors[3].id, "")
+    assert field.screen().availableGeometry().contains(picker.geometry())
+    assert picker.parts_nearest_first()[:3] == [processors[3], processors[2], processors[4]]
+    scroll_bar = picker.view.verticalScrollBar()
+    with qtbot.waitSignal(picker.visible_rows_changed):
+        scroll_bar.setValue(scroll_bar.maximum())
+    order = picker.parts_nearest_first()
+    assert order.index(processors[-1]) < order.index(processors[3])
+    picker.close()

@@ -12,12 +12,17 @@ from wizard.checkpoint import with_checkpoints
 from wizard.choices.configurator.editor import EditState, HardwareEditor
 from wizard.choices.configurator.pin_scope import PinScope
 from wizard.choices.configurator.rows import brief_part_name, design_values, shown_cluster, shown_site
+from wizard.model.inputs.pins import BACKUP_PINS
 from wizard.model.labels.names import join_texts, join_with_and, short_part_name
 from wizard.model.labels.pin_table import main_nodes
+from wizard.model.parts.configuration import BackupConfiguration
+from wizard.model.results.capacity_summary import backup_row
 from wizard.model.results.change_pricing import Change, ChangePricer, PricedChange
 from wizard.model.results.design import Design
-from wizard.model.results.loads import Resource, resource_loads, used_share
+from wizard.model.results.loads import resource_loads, used_share
+from wizard.model.results.runway import Resource
 from wizard.model.values.text import Text
+from wizard.model.values.units import TIB
 
 _RESOURCE_OF_PIN: Final[Mapping[str, Resource]] = {"cpu": "cores", "drive": "storage"}
 
@@ -42,10 +47,15 @@ class RowPrice:
 
     def utilisation(self) -> tuple[Resource, Fraction] | None:
         """Return the row's resource with its used share. A server holds all resources, so its fullest one counts."""
-        if self.design is None or not self.design.has_nodes:
+        if self.design is None:
+            return None
+        if self.pin in BACKUP_PINS:
+            row = backup_row(self.design)
+            return None if row is None or row.load is None else ("backup", row.load)
+        if not self.design.has_nodes:
             return None
         _, site = shown_site(self.design, self.scope)
-        shares = {}
+        shares: dict[Resource, Fraction] = {}
         for resource, load in resource_loads(site).items():
             share = used_share(load.needed, load.there)
             if share and _RESOURCE_OF_PIN.get(self.pin, resource) == resource:
@@ -54,8 +64,35 @@ class RowPrice:
 
     def describe_effects(self) -> Text | None:
         """Name the other parts that the change needs, and what prevents the result from being offered."""
-        texts = [text for text in (self._describe_other_parts(), self.change.obstacle) if text is not None]
+        if self.pin in BACKUP_PINS:
+            effects = [self._describe_backup_servers(), self._describe_backup_capacity()]
+        else:
+            effects = [self._describe_other_parts()]
+        texts = [text for text in (*effects, self.change.obstacle) if text is not None]
         return join_texts(texts, " ") if texts else None
+
+    def _describe_backup_servers(self) -> Text | None:
+        offered = None if self.change.basis is None else self.change.basis.assessment.chosen
+        before = None if offered is None else offered.configuration.backup
+        after = None if self.design is None else self.design.configuration.backup
+        if before is None or after is None:
+            return None
+        earlier_parts = _backup_part_names(before)
+        names = [name for name in _backup_part_names(after) if name not in earlier_parts]
+        texts = []
+        if after.server_count != before.server_count:
+            text = Text("Needs {n:server|servers} instead of {before}.")
+            texts.append(text.filled(n=after.server_count, before=before.server_count))
+        if names:
+            texts.append(Text("Comes with {parts}.", parts=join_with_and(names)))
+        return join_texts(texts, " ") if texts else None
+
+    def _describe_backup_capacity(self) -> Text | None:
+        """State the capacity if there are no VMs, and so no utilisation."""
+        row = None if self.design is None else backup_row(self.design)
+        if row is None or row.load is not None or row.available is None:
+            return None
+        return Text("Holds {size:size} of backups.", size=int(row.available * TIB))
 
     def _describe_other_parts(self) -> Text | None:
         if self.design is None or self.change.basis is None:
@@ -81,6 +118,16 @@ class RowPrice:
         if names:
             return Text("Needs the {server} with {parts}.", server=server, parts=join_with_and(names))
         return Text("Needs the {server}.", server=server)
+
+
+def _backup_part_names(backup: BackupConfiguration) -> list[Text]:
+    """Name the data drives, the processors and the memory of one backup server at the first location."""
+    servers = backup.servers
+    drives = servers.pools[0].drives[0]
+    names = [Text("{n} × {part}", n=drives.count, part=brief_part_name(drives.part))]
+    if servers.cpus is not None:
+        names.append(Text("{n} × {part}", n=servers.cpus.count, part=short_part_name(servers.cpus.part)))
+    return [*names, Text("{size:size}", size=servers.memory_bytes)]
 
 
 def price_parts(pricer: ChangePricer, editor: HardwareEditor, pin: str, part_ids: Iterable[str]) -> Iterator[RowPrice]:

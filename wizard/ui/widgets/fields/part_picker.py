@@ -42,6 +42,13 @@ _STATUS_LINES: Final = 2
 _LOAD_COLUMN: Final = 3
 _DOWN_KEYS: Final = (Qt.Key.Key_Down, Qt.Key.Key_PageDown)
 _ACCEPT_KEYS: Final = (Qt.Key.Key_Return, Qt.Key.Key_Enter)
+_NODE_LEGEND: Final = Text(
+    "Change: the effect on the offer’s net total. Utilisation: at the end of the planning period, "
+    "after any node failure that the design allows for."
+)
+_BACKUP_LEGEND: Final = Text(
+    "Change: the effect on the offer’s net total. Utilisation: at the end of the planning period."
+)
 
 
 class PartCells(NamedTuple):
@@ -87,7 +94,8 @@ class PartPicker(QFrame):
     """A popup with a search field above a short list of parts. Typing searches all of them."""
 
     part_chosen = Signal(str)
-    search_changed = Signal()
+    visible_rows_changed = Signal()
+    """The user has searched or scrolled."""
 
     def __init__(self, parent: QWidget, name: str, kind: str) -> None:
         super().__init__(parent, Qt.WindowType.Popup)
@@ -112,6 +120,7 @@ class PartPicker(QFrame):
         self.view.setWordWrap(False)
         self.view.installEventFilter(self)
         self.view.clicked.connect(self._choose_part)
+        self.view.verticalScrollBar().valueChanged.connect(self.visible_rows_changed)
         self.status_label = create_label("", "caption", wrap=True)
         self.status_label.setAlignment(Qt.AlignmentFlag.AlignTop)
         column = QVBoxLayout(self)
@@ -154,6 +163,19 @@ class PartPicker(QFrame):
             last = self.model.index(self.model.rowCount() - 1, self.model.columnCount() - 1)
             self.model.dataChanged.emit(self.model.index(0, 0), last)
         self._show_status()
+
+    def parts_nearest_first(self) -> list[Part]:
+        """Return the listed parts: the visible ones first, and otherwise by their distance from the current row."""
+        parts = self.model.all_records()
+        current = self.view.currentIndex().row()
+        viewport_height = self.view.viewport().height()
+
+        def distance(row: int) -> tuple[int, int]:
+            top = self.view.rowViewportPosition(row)
+            pixels_outside = max(0, -top - self.view.rowHeight(row), top - viewport_height)
+            return pixels_outside, abs(row - current)
+
+        return [parts[row] for row in sorted(range(len(parts)), key=distance)]
 
     def _cells_of(self, part: Part) -> PartCells:
         return self._cells.get(part.id, self._pending)
@@ -220,7 +242,7 @@ class PartPicker(QFrame):
         self._show_status()
         if self.isVisible():
             announce(tr("{n:number} of {all:number}", n=self.model.rowCount(), all=len(self._parts)), topic="parts")
-            self.search_changed.emit()
+            self.visible_rows_changed.emit()
 
     def _searchable_text(self, part: Part) -> str:
         columns = self.model.columns[1:_LOAD_COLUMN]
@@ -232,11 +254,8 @@ class PartPicker(QFrame):
         if part is None:
             self.status_label.setText(tr("not found"))
             return
-        legend = tr(
-            "Change: the effect on the offer’s net total. Utilisation: at the end of the planning period, "
-            "after any node failure that the design allows for."
-        )
-        self.status_label.setText(self._cells_of(part).remark or legend)
+        legend = _BACKUP_LEGEND if self._kind == "backup_platform" else _NODE_LEGEND
+        self.status_label.setText(self._cells_of(part).remark or localise(legend))
 
     # --- selection ----------------------------------------------------------------------------------------------------
 
@@ -274,6 +293,10 @@ def _format_bay_count(part: Platform, formatter: Formatter) -> str:
     return formatter.number(part.bay_count)
 
 
+def _format_large_bay_count(part: Platform, formatter: Formatter) -> str:
+    return formatter.number(sum(bay.count for bay in part.bays if bay.form == "3.5in"))
+
+
 _SpecColumn = tuple[Text, int, Callable[[Any, Formatter], str]]
 _SPEC_COLUMNS: Final[dict[str, tuple[_SpecColumn, ...]]] = {
     "cpu": (
@@ -284,6 +307,10 @@ _SPEC_COLUMNS: Final[dict[str, tuple[_SpecColumn, ...]]] = {
         (Text("Processors"), 64, lambda part, formatter: formatter.number(part.sockets)),
         (Text("Drives"), 64, _format_bay_count),
     ),
+    "backup_platform": (
+        (Text("Bays"), 64, _format_bay_count),
+        (Text("3.5-inch bays"), 64, _format_large_bay_count),
+    ),
     "drive": (
         (Text("Size"), 90, lambda part, formatter: formatter.language.drive_label(part.bytes)),
         (Text("DWPD"), 70, lambda part, formatter: "" if part.dwpd is None else formatter.number(part.dwpd)),
@@ -293,5 +320,6 @@ _SPEC_COLUMNS: Final[dict[str, tuple[_SpecColumn, ...]]] = {
 _LOAD_COLUMNS: Final = {
     "cpu": (Text("Cores used"), 156),
     "platform": (Text("Highest utilisation"), 245),
+    "backup_platform": (Text("Storage used"), 150),
     "drive": (Text("Storage used"), 150),
 }
