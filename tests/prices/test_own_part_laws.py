@@ -1,12 +1,15 @@
 """Laws of sizing with a seller's own prices, for lists from one row to a whole range.
 
+A. One more row raises the total, once the supplier has priced the rest, by at most 20 %; a server's row by 35 %.
 B. Cheaper parts without a server raise a total by no more than the rulebook's margin.
 C. Economy costs no more than Standard, and Standard no more than Performance, unless the higher standard
    uses an example where the lower one has only own parts. Without own servers, the difference is then
    within the margin.
 D. No working server or module is given up if a cheaper design keeps it.
-E. If nodes are bought and none is the seller's server, the assessment says why.
+E. If nodes are bought and none is the seller's server, Design says so. Every price in that line comes true.
 F. A proposed design is billed and checked as if its hardware had been kept, so no example price passes as an own one.
+G. If a list has the equal of an example part, the seller's is used.
+H. An example server is generic or from one of the seller's manufacturers.
 """
 
 from decimal import Decimal
@@ -16,11 +19,12 @@ from itertools import pairwise
 import pytest
 
 from tests.support.days import DAY
-from tests.support.deals import SIZER
+from tests.support.deals import SIZER, Deal
 from tests.support.prices.own_lists import (
     BUNDLED,
     CHF_PER_EUR,
     DEAL_KINDS,
+    Supplier,
     sizer_listing,
     some_options,
     some_project,
@@ -29,7 +33,10 @@ from tests.support.prices.own_lists import (
 )
 from tests.support.property_runs import example_count
 from wizard.choices.configurator.keeping import keeping_design
+from wizard.choices.design.example_line import example_lines
 from wizard.model.inputs.answers import with_answer
+from wizard.model.parts.catalogue import Platform
+from wizard.model.parts.new_servers import new_servers
 
 pytestmark = [pytest.mark.slow, pytest.mark.thinned]
 SEEDS = range(example_count(8))
@@ -99,13 +106,60 @@ def test_working_hardware_stays_if_a_cheaper_design_keeps_it(listed, seed):
 
 @pytest.mark.parametrize("seed", SEEDS)
 @pytest.mark.parametrize("kind", DEAL_KINDS)
-@pytest.mark.parametrize("listed", ["servers", "range"])
-def test_an_unused_server_of_the_seller_has_a_reason(listed, kind, seed):
-    own = LISTS[listed](seed)
-    assessment = sized(some_project(kind, seed), sizer_listing(own, currency=currency_of(seed)))
-    groups = [group for cluster in assessment.chosen.configuration.clusters for group in cluster.groups]
-    bought = {group.chassis.part.id for group in groups if not group.owned}
-    assert (assessment.unused_server is not None) == (bool(bought) and bought.isdisjoint(own))
+def test_one_more_row_raises_the_priced_total_only_a_little(kind, seed):
+    project = some_project(kind, seed)
+    supplier = Supplier(seed)
+    before = supplier.priced_total(sized(project, supplier.sizer(supplier.rows)))
+    for row in supplier.further_rows():
+        after = supplier.priced_total(sized(project, supplier.sizer((*supplier.rows, row))))
+        bound = Decimal("1.35") if isinstance(BUNDLED.parts[row], Platform) else Decimal("1.2")
+        assert after <= before * bound, row
+
+
+@pytest.mark.parametrize("seed", SEEDS)
+@pytest.mark.parametrize("kind", ["new", "two-sites"])
+def test_the_sellers_equal_of_an_example_is_used(kind, seed):
+    project = some_project(kind, seed)
+    usual = sized(project, SIZER).chosen
+    needed = sorted({line.part for line in usual.bill if line.group != "subscriptions"} & BUNDLED.parts.keys())
+    supplier = Supplier(seed, level=Decimal("1.6"))
+    rows = tuple(dict.fromkeys((*needed, *supplier.rows)))
+    design = sized(project, supplier.sizer(rows)).chosen
+    examples = {line.part for line in design.bill if line.price_indicative}
+    assert examples.isdisjoint(rows)
+    hardware = [line for line in design.bill if line.group != "subscriptions" and not line.is_estimate]
+    own_net = sum(line.net for line in hardware if not line.price_indicative)
+    assert own_net >= Decimal("0.9") * sum(line.net for line in hardware)
+
+
+@pytest.mark.parametrize("seed", SEEDS)
+@pytest.mark.parametrize("kind", DEAL_KINDS)
+def test_the_prices_in_designs_line_come_true(kind, seed):
+    supplier = Supplier(seed)
+    deal = Deal(some_project(kind, seed), supplier.sizer(supplier.rows))
+    *_, line = example_lines(deal.pricer, deal.sizer)
+    own = {server.id for server in deal.sizer.catalogue.platforms if server.price.is_own}
+    nodes = bought_models(deal.design, "compute")
+    if nodes and own and own.isdisjoint(nodes):
+        assert line.server is not None
+    for change in filter(None, (line.server and line.server.change, line.only_own, line.with_examples)):
+        clicked = deal.sizer.size(change.project, DAY)
+        assert clicked.offer_total_net == deal.total + change.difference_net
+        if change.key == "own-server":
+            assert own & {*bought_models(clicked.chosen, "compute"), *bought_models(clicked.chosen, "backup")}
+
+
+def bought_models(design, role):
+    return {servers.model.id for servers in new_servers(design.configuration) if servers.role == role}
+
+
+@pytest.mark.parametrize("seed", SEEDS)
+@pytest.mark.parametrize("kind", ["new", "two-sites"])
+def test_no_example_server_is_from_another_manufacturer(kind, seed):
+    own = some_servers(seed)
+    makers = {maker for server in own for maker in BUNDLED.parts[server].makers}
+    design = sized(some_project(kind, seed), sizer_listing(own, "1.6")).chosen
+    assert {maker for servers in new_servers(design.configuration) for maker in servers.model.makers} <= makers
 
 
 @pytest.mark.parametrize("seed", SEEDS)

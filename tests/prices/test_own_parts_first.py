@@ -1,4 +1,4 @@
-"""Worked examples of the four rules by which a seller's own parts come first, and of the price level."""
+"""Worked examples of how example parts compete with a seller's own, and of the price level."""
 
 import json
 from decimal import Decimal
@@ -13,17 +13,14 @@ from tests.support.prices.server_range import write_server_range
 from tests.support.renewals import renewal_project
 from wizard.choices.configurator.added_parts import added_parts
 from wizard.choices.configurator.keeping import keeping_design
-from wizard.choices.design.design_notices import design_notices
-from wizard.choices.design.design_prices import FurtherPrices
 from wizard.choices.design.price_gaps import PriceGap, undecided_price_gap
 from wizard.cli import main
-from wizard.engine.search.example_parts import part_preference
-from wizard.engine.search.needed_examples import needed_examples
+from wizard.engine.search.example_parts import example_terms
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.inputs.answers import with_answers
+from wizard.model.parts.new_servers import new_servers
 from wizard.model.parts.node_group import replaced_module_count
 from wizard.model.values.text import Text
-from wizard.model.values.units import GIB
 from wizard.persistence.catalogues import catalogue_of, write_catalogue
 from wizard.prices.price_lists.price_list_import import with_prices
 
@@ -45,8 +42,12 @@ def sized(project, sizer=SIZER):
     return sizer.size(project, DAY, depth="design")
 
 
-def preference(parts, level="0.9", project=EIGHT_VMS):
-    return part_preference(project, sizer_listing(parts, level).catalogue, SIZER.rulebook, DAY)
+def factors(parts, level="0.9", project=EIGHT_VMS):
+    return dict(example_terms(project, sizer_listing(parts, level).catalogue, SIZER.rulebook, DAY).handicaps)
+
+
+def makers(assessment):
+    return {maker for servers in new_servers(assessment.chosen.configuration) for maker in servers.model.makers}
 
 
 def billed(assessment):
@@ -54,13 +55,21 @@ def billed(assessment):
 
 
 @pytest.mark.slow
-def test_an_own_amd_server_does_not_replace_an_intel_cluster():
-    assessment = sized(INTEL_CLUSTER, sizer_listing(("sr655-v3",)))
-    assert (assessment.chosen.retained_nodes, assessment.chosen.node_count) == (3, 4)
-    assert assessment.offer_total_net == sized(INTEL_CLUSTER).offer_total_net
-    assert str(assessment.unused_server) == (
-        "Your ThinkSystem SR655 V3 is not used as a node, because the added nodes must match the existing servers."
-    )
+@pytest.mark.parametrize(
+    ("own", "name", "expected"),
+    [
+        ("sr655-v3", "ProLiant DL380 Gen10 Plus", {"HPE"}),
+        ("sr655-v3", "PRIMERGY RX2540 M6", {"Lenovo"}),
+        ("as-1115cs", "PowerEdge R750", {"Dell"}),
+        ("as-1115cs", "PRIMERGY RX2540 M6", {"HPE"}),
+    ],
+    ids=["the customer's make", "the seller's make", "a model for its make only", "neither has an Intel server"],
+)
+def test_an_own_amd_server_does_not_replace_an_intel_cluster(own, name, expected):
+    project = with_answers(INTEL_CLUSTER, {"existing.servers.0.name": name})
+    assessment = sized(project, sizer_listing((own,)))
+    assert assessment.chosen.retained_nodes == 3
+    assert makers(assessment) == expected
 
 
 @pytest.mark.parametrize("own", [("ram-rdimm-32",), RANGE], ids=["one module", "range"])
@@ -89,17 +98,15 @@ def test_a_few_prices_do_not_ban_the_examples_of_their_kind():
 
 
 @pytest.mark.slow
-def test_only_my_parts_bans_them_and_the_empty_channels_are_stated():
+def test_only_my_parts_avoids_them_and_the_empty_channels_are_stated():
     assessment = sized(with_answers(EIGHT_VMS, {"preferences.only_own_parts": True}), sizer_listing(OPTIONS))
     assert {"epyc-9124", "ram-rdimm-32", "ssd-nvme-ri-3.84tb"} <= billed(assessment)
     assert "memory" in {deviation.rule for deviation in assessment.chosen.deviations}
 
 
-@pytest.mark.parametrize(("own", "is_set"), [(OPTIONS, True), (RANGE, False)], ids=["a few prices", "range"])
-def test_declining_a_saving_also_ends_the_competition_of_examples(own, is_set):
+def test_declining_a_saving_changes_no_design():
     gap = PriceGap(Text("Saving"), Decimal(1), sized(EIGHT_VMS), ("am5-1u",))
-    project = gap.with_only_own_parts(EIGHT_VMS, sizer_listing(own).catalogue)
-    assert (project.offer.declined_parts, project.preferences.only_own_parts) == (("am5-1u",), is_set)
+    assert gap.declined_in(EIGHT_VMS) == with_answers(EIGHT_VMS, {"offer.declined_parts": ["am5-1u"]})
 
 
 @pytest.mark.slow
@@ -122,10 +129,18 @@ def test_a_few_prices_leave_no_channels_empty_that_an_example_module_would_fill(
 
 @pytest.mark.parametrize(("level", "factor"), [("0.5", "1.15"), ("1.3", "1.495")])
 def test_examples_compete_at_the_price_level_plus_the_margin_but_never_below_their_price(level, factor):
-    last_resorts, handicaps, _ = preference(("ram-rdimm-32",), level)
-    assert not last_resorts
-    others = [module.id for module in BUNDLED.memory if module.id != "ram-rdimm-32"]
-    assert dict(handicaps) == dict.fromkeys(others, Fraction(factor))
+    handicaps = factors(("ram-rdimm-32",), level)
+    assert "ram-rdimm-32" not in handicaps
+    assert {handicaps[part] for part in ("ram-rdimm-64", "hdd-8tb", "r7715", "sw-s5224f")} == {Fraction(factor)}
+    assert "pve-basic-1" not in handicaps
+
+
+def test_a_kind_without_an_own_price_has_the_median_level_of_the_others():
+    levels = {"cpus": Decimal("1.6"), "memory": Decimal("1.2"), "drives": Decimal("0.7"), "licences": Decimal(3)}
+    catalogue = sizer_listing(OPTIONS).catalogue.model_copy(update={"price_levels": levels})
+    handicaps = dict(example_terms(EIGHT_VMS, catalogue, SIZER.rulebook, DAY).handicaps)
+    parts = ("epyc-9454p", "ram-rdimm-96", "hdd-8tb", "sw-s5224f")
+    assert [handicaps[part] / Fraction("1.15") for part in parts] == list(map(Fraction, ("1.6", "1.2", "1", "1.2")))
 
 
 def test_an_own_part_wins_within_the_margin():
@@ -133,38 +148,64 @@ def test_an_own_part_wins_within_the_margin():
     assert drive in billed(sized(EIGHT_VMS, sizer_listing((drive,), "1.5")))
 
 
-def test_own_servers_and_a_whole_range_come_first():
-    assert preference(("sr655-v3",)).last_resorts == {server.id for server in BUNDLED.platforms} - {"sr655-v3"}
-    assert {"r7715", "epyc-9454p", "ram-rdimm-96", "hdd-8tb", "sw-s5224f"} <= preference(RANGE).last_resorts
+def test_an_example_server_counts_three_times_beside_a_listed_one():
+    assert factors(("sr655-v3",), "1.2")["am5-1u"] == Fraction("3.6")
+    pinned = with_answers(EIGHT_VMS, {"preferences.platform": "sr655-v3"})
+    assert factors(OPTIONS, project=pinned)["am5-1u"] == Fraction("1.15")
 
 
-def test_an_example_that_no_own_part_can_replace_has_no_surcharge():
-    assert preference(RANGE).last_resorts.isdisjoint(part.id for part in BUNDLED.quorum_hosts)
-    assert set(dict(preference(("hdd-16tb",)).handicaps)) < {part.id for part in BUNDLED.drives if part.kind == "hdd"}
-    without_node = preference((*OPTIONS, "r7615-12lff")).last_resorts
-    assert without_node == {server.id for server in BUNDLED.platforms if not server.is_node} - {"r7615-12lff"}
+def test_only_my_parts_counts_the_examples_ten_times_in_each_kind_with_an_own_price():
+    handicaps = factors(RANGE, project=with_answers(EIGHT_VMS, {"preferences.only_own_parts": True}))
+    assert [handicaps[part] for part in ("am5-1u", "ram-rdimm-96", "sw-s5224f")] == [10, 10, Fraction("1.15")]
 
 
-def test_a_needed_example_brings_only_those_of_its_role_that_exceed_the_own_parts():
-    unpriced = {module.id for module in BUNDLED.memory} - {"ram-rdimm-64"}
-    examples = sizer_listing(("ram-rdimm-64",)).catalogue.memory
-    needed = needed_examples(examples, unpriced, used={"ram-rdimm-96"})
-    assert needed == {part.id for part in BUNDLED.memory if part.id.startswith("ram-rdimm") and part.size > 64 * GIB}
+def test_a_price_that_was_kept_from_an_offer_gives_its_part_no_advantage():
+    catalogue = sizer_listing(OPTIONS).catalogue
+    kept = catalogue.parts["ram-rdimm-32"].price.model_copy(update={"example_net": Decimal(5900)})
+    catalogue = with_prices(catalogue, {"r7715": kept}, "list")
+    terms = example_terms(EIGHT_VMS, catalogue, SIZER.rulebook, DAY)
+    assert dict(terms.handicaps)["r7715"] == dict(terms.handicaps)["sr655-v3"] == Fraction("1.15")
+    assert not terms.limited_servers
+
+
+def test_a_missing_boot_kit_does_not_rule_out_the_sellers_server():
+    own = ("r7715", "dl380-g12", "epyc-9355", "xeon-6517p", "ram-rdimm-32", "ssd-nvme-ri-3.84tb", "boot-m2-480gb")
+    assessment = sized(with_answers(THIRTY_VMS, {"preferences.vendor": "Dell"}), sizer_listing(own))
+    assert {"r7715", "boot-mirror-480gb"} <= billed(assessment)
+    assert "boot_devices" in assessment.unpriced_parts
 
 
 @pytest.mark.slow
-def test_an_own_server_that_is_too_small_does_not_distort_the_design_and_is_named(tmp_path, capsys):
-    sizer = sizer_listing(("r360",))
-    assessment = sized(MANY_VMS, sizer)
-    assert assessment.chosen.configuration.clusters == sized(MANY_VMS).chosen.configuration.clusters
-    sentence = str(assessment.unused_server)
-    assert sentence.startswith("Your PowerEdge R360 is not used as a node, because the ")
-    assert next(design_notices(assessment, None, (), FurtherPrices(), None)).text == assessment.unused_server
-    write_catalogue(sizer.catalogue, tmp_path / "own.json")
-    project = tmp_path / "deal.json"
-    project.write_text(MANY_VMS.model_dump_json(exclude_defaults=True), encoding="utf-8")
-    assert main(["size", str(project), "--brief", "--catalogue", str(tmp_path / "own.json")]) == 0
-    assert sentence in " ".join(capsys.readouterr().out.split())
+def test_the_only_switch_of_a_list_is_not_bought_where_a_small_one_will_do():
+    sites = [{"name": name, "role": role} for name, role in (("A", "data"), ("B", "data"), ("C", "witness"))]
+    project = with_answers(EIGHT_VMS, {"sites": sites, "availability.survive_site_loss": True})
+    usual = sized(project)
+    assert usual.chosen.configuration.clusters[0].switch_sets
+    assert "sw-s5224f" not in billed(usual)
+    assert "sw-s5224f" not in billed(sized(project, sizer_listing((*RANGE, "sw-s5224f"))))
+
+
+@pytest.mark.slow
+def test_an_own_server_that_is_too_small_does_not_distort_the_design():
+    usual = sized(MANY_VMS).offer_total_net
+    assert sized(MANY_VMS, sizer_listing(("r360",))).offer_total_net <= usual * Decimal("1.03")
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("own", "answers", "expected"),
+    [
+        ("dl20-g11", {}, set()),
+        ("r360", {"preferences.cpu_vendor": "Intel"}, {"Dell"}),
+        ("sr250-v3", {"preferences.cpu_vendor": "Intel"}, {"Lenovo"}),
+        ("sr250-v3", {"preferences.vendor": "HPE"}, {"HPE"}),
+        ("as-2015a", {"preferences.cpu_vendor": "Intel"}, {"HPE"}),
+    ],
+    ids=["no pin", "Dell", "Lenovo", "another is named", "only another takes the processors"],
+)
+def test_an_example_server_is_generic_or_from_one_of_the_sellers_manufacturers(own, answers, expected):
+    design = sized(with_answers(MANY_VMS, answers), sizer_listing((own,))).chosen
+    assert set(design.configuration.clusters[0].groups[0].chassis.part.makers) == expected
 
 
 def nodes_and_backup(own, **answers):
@@ -178,9 +219,10 @@ def nodes_and_backup(own, **answers):
 def test_a_list_without_a_backup_server_gets_an_example_with_hard_disks_and_keeps_its_nodes():
     nodes, server, drive_kind = nodes_and_backup(FLASH_RANGE)
     assert (server.id, drive_kind) == ("backup-2u-8lff", "hdd")
-    assert set(FLASH_RANGE) <= nodes
-    only_own_nodes, server, drive_kind = nodes_and_backup(FLASH_RANGE, **{"preferences.only_own_parts": True})
-    assert (only_own_nodes, server.id, drive_kind) == (nodes, "as-1115cs", "nvme")
+    assert {"as-1115cs", "ssd-nvme-ri-3.84tb"} <= nodes
+    only_own_nodes, server, _ = nodes_and_backup(FLASH_RANGE, **{"preferences.only_own_parts": True})
+    assert set(FLASH_RANGE) <= only_own_nodes
+    assert server.id == "as-1115cs"
 
 
 def test_the_example_parts_of_such_a_backup_server_are_marked_and_block_a_binding_offer():
@@ -201,45 +243,15 @@ def test_the_estimated_data_of_such_a_backup_server_is_named():
 
 
 def test_an_own_backup_server_without_own_hard_disks_gets_example_ones():
-    _, server, drive_kind = nodes_and_backup((*FLASH_RANGE, "sr655-v3-12lff"))
-    assert (server.id, drive_kind) == ("sr655-v3-12lff", "hdd")
-
-
-def test_no_server_of_another_manufacturer_fills_the_gap_for_backups():
-    examples = preference(FLASH_RANGE).backup_examples
-    assert {"backup-2u-8lff", "as-2015cs"} <= examples
-    assert examples.isdisjoint({"dl380-g12-12lff", "r7615-12lff"})
-
-
-def test_no_example_competes_for_the_backup_beside_an_own_server_with_hard_disks():
-    assert not preference((*FLASH_RANGE, "sr655-v3-12lff", "hdd-16tb")).backup_examples
-    assert "backup-2u-8lff" in preference((*FLASH_RANGE, "hdd-16tb")).backup_examples
-
-
-def test_an_own_backup_server_holds_the_backups_beside_example_nodes():
-    assessment = sized(EIGHT_VMS, sizer_listing(("r7615-12lff",)))
-    assert assessment.chosen.configuration.backup.servers.chassis.part.id == "r7615-12lff"
-    assert str(assessment.unused_server).endswith("your catalogue has own prices only for backup servers.")
-
-
-@pytest.mark.slow
-@pytest.mark.parametrize(
-    ("answers", "reason"),
-    [
-        ({"preferences.vendor": "Dell"}, "the project specifies Dell as the manufacturer"),
-        ({"preferences.platform": "r7715"}, "the project specifies another server"),
-        ({"preferences.cpu_vendor": "Intel"}, "the project specifies processors for another socket"),
-    ],
-)
-def test_a_pin_that_rules_out_the_own_server_is_named(answers, reason):
-    assert reason in str(sized(with_answers(EIGHT_VMS, answers), sizer_listing(("sr655-v3",))).unused_server)
+    project = project_with(vm_groups((20, 4, 12, 2000)))
+    server = sized(project, sizer_listing((*FLASH_RANGE, "backup-2u-12lff"))).chosen.configuration.backup.servers
+    assert (server.chassis.part.id, server.pools[0].drives[0].part.kind) == ("backup-2u-12lff", "hdd")
 
 
 def test_chosen_hardware_stays_when_a_list_is_loaded():
     before = sized(EIGHT_VMS)
     after = sized(keeping_design(EIGHT_VMS, before), sizer_listing(RANGE))
     assert billed(after) == billed(before)
-    assert "the design keeps the hardware" in str(after.unused_server)
 
 
 @pytest.mark.slow
@@ -265,17 +277,9 @@ def test_the_price_level_is_stored_renewed_and_derived_if_missing(tmp_path):
 def test_example_parts_that_were_accepted_are_open_to_every_standard():
     gap = PriceGap(Text("Saving"), Decimal(1), sized(EIGHT_VMS), ("sw-s5224f",))
     accepted = gap.applied_to(EIGHT_VMS)
-    assert "sw-s5224f" not in preference(RANGE, project=accepted).last_resorts
+    assert "sw-s5224f" not in factors(RANGE, project=accepted)
     only_own = with_answers(accepted, {"preferences.only_own_parts": True})
-    assert "sw-s5224f" in preference(RANGE, project=only_own).last_resorts
-
-
-@pytest.mark.slow
-def test_a_manufacturers_server_that_is_no_node_is_named_as_such():
-    backup_only = next(server for server in BUNDLED.platforms if not server.is_node and server.is_made_by("Dell"))
-    project = with_answers(EIGHT_VMS, {"preferences.vendor": "Dell"})
-    assessment = sized(project, sizer_listing(("sr655-v3", backup_only.id)))
-    assert "servers from Dell only as backup servers" in str(assessment.unused_server)
+    assert factors((*RANGE, "sw-25g-48"), project=only_own)["sw-s5224f"] == 10
 
 
 def test_an_offer_does_not_call_the_sellers_subscription_price_a_list_price():

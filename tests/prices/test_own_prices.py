@@ -32,6 +32,7 @@ from wizard.prices.catalogue.part_edits import confirm_subscription_prices, edit
 MARCH = date(2027, 3, 15)
 EXAMPLES = bundled_sizer()
 BINDING = change_terms(project_with(), mode="binding")
+WITH_DELL = with_answer(BINDING, "preferences.vendor", "Dell")
 ACCESSORIES = [
     ("Server warranty 1 year, next business day on site", 90),
     ("Server warranty 3 years, bring-in", 200),
@@ -179,14 +180,14 @@ def billed(offer, kind):
     [("", 90), ("24 months", 200), ("3 years on site", 420), ("drei Jahre vor Ort", 420), ("4Y NBD", 890)],
 )
 def test_the_billed_warranty_covers_the_promised_one(promise, cost):
-    offer = offer_of(change_terms(BINDING, warranty=promise), partner())
+    offer = offer_of(change_terms(WITH_DELL, warranty=promise), partner())
     assert billed(offer, "warranty") == {cost * Decimal("1.25")}
     assert not blockers(offer, "less than the promised warranty")
 
 
 @pytest.mark.slow
 def test_the_amount_of_an_entered_warranty_is_what_it_adds_to_the_total():
-    deal = Deal(project_with(), partner())
+    deal = Deal(with_answer(project_with(), "preferences.vendor", "Dell"), partner())
     assert list(price_warranty(deal.pricer)) == [0]
     total = deal.total
     deal.terms(warranty="5 years on site")
@@ -196,12 +197,12 @@ def test_the_amount_of_an_entered_warranty_is_what_it_adds_to_the_total():
 
 def test_the_warranty_of_the_branding_is_billed():
     sizer = partner().with_usual_terms(lambda language: Particulars(warranty="5 years"))
-    assert billed(offer_of(BINDING, sizer), "warranty") == {Decimal("1112.50")}
+    assert billed(offer_of(WITH_DELL, sizer), "warranty") == {Decimal("1112.50")}
 
 
 @pytest.mark.parametrize("promise", ["7 years", "3 years on site within 4 hours"])
 def test_a_promise_that_no_listed_warranty_keeps_blocks_sending(promise):
-    assert blockers(offer_of(change_terms(BINDING, warranty=promise), partner()), "less than the promised")
+    assert blockers(offer_of(change_terms(WITH_DELL, warranty=promise), partner()), "less than the promised")
 
 
 @pytest.mark.parametrize(("cpu", "watts", "cost"), [("epyc-9135", 200, 25), ("epyc-9355", 280, 70)])

@@ -29,7 +29,7 @@ _HINTS: Final[dict[Question, Text]] = {
     "prices": Text("If these prices hold, add --accept prices."),
     "link": Text("If the link will be upgraded, add --accept link. Otherwise, change the backup."),
     "servers": Text("If your supplier has confirmed this hardware, add --accept servers."),
-    "own-parts": Text("To offer only your own parts, add --accept own-parts. Otherwise, import prices for the others."),
+    "own-parts": Text("To keep this design, add --accept own-parts. Otherwise, import prices for these parts."),
 }
 
 

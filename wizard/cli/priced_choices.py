@@ -29,6 +29,8 @@ class PricedChoices:
     flags: Mapping[Text, str] = field(default_factory=dict)
     """The flags that take each saving."""
     topologies: Mapping[str, PricedChange] = field(default_factory=dict)
+    example_prices: Sequence[Text] = ()
+    """What the seller's price list lacks for the design, with the options."""
     upgrades: Sequence[tuple[UpgradeOption, Decimal | None]] = ()
 
 
@@ -80,6 +82,10 @@ def price_choices(pricer: ChangePricer, sizer: Sizer, *, brief: bool = False) ->
         ways = find_cheaper_ways(project, assessment, pricer.size, pricer.on)
         flags = {way.title: set_flags(project, way.apply(project)) for way in ways}
         choices = replace(choices, cheaper_ways=list(flags), flags={**choices.flags, **flags})
+    if not sizer.catalogue.indicative:
+        from wizard.cli.example_line import describe_example_line
+
+        choices = replace(choices, example_prices=list(describe_example_line(pricer, sizer)))
     if brief:
         return choices
 

@@ -8,7 +8,7 @@ from functools import cache
 from tests.support.days import DAY
 from tests.support.deals import SIZER, vm_groups
 from wizard.model.inputs.project import Project
-from wizard.model.parts.catalogue import Price
+from wizard.model.parts.catalogue import OPTION_TYPES, Price
 from wizard.model.values.money import to_cents
 from wizard.persistence.catalogues import with_price_levels
 from wizard.prices.currencies import with_rate
@@ -62,6 +62,59 @@ def whole_range(seed):
         ids = [part.id for part in BUNDLED.groups[name]]
         parts += dice.sample(ids, max(1, len(ids) // 2))
     return tuple(parts)
+
+
+class Supplier:
+    """Has a price for every part, at 0.8 to 1.6 times the examples, and has sent a list with only some of them."""
+
+    def __init__(self, seed, level=None):
+        self._dice = dice = random.Random(f"supplier-{seed}")
+        level = level or Decimal(dice.choice(("0.8", "1", "1.3", "1.6")))
+        self._nets = {}
+        for name in ("platforms", "controllers", *_OPTION_LISTS):
+            for part in BUNDLED.groups[name]:
+                self._nets[part.id] = to_cents(part.price.net * level * dice.randint(94, 106) / 100)
+        self._level = level
+        maker = dice.choice(("Dell", "HPE", "Lenovo", "Supermicro"))
+        self._servers = [server.id for server in BUNDLED.platforms if server.is_made_by(maker)]
+        rows = dice.sample(self._servers, dice.choice((0, 1, 2, 3)))
+        for name in dice.sample(_OPTION_LISTS, dice.randint(3, len(_OPTION_LISTS))):
+            ids = [part.id for part in BUNDLED.groups[name]]
+            rows += dice.sample(ids, max(1, len(ids) // dice.choice((2, 3, 6))))
+        self.rows = tuple(rows)
+
+    def further_rows(self):
+        """Return a server and two other parts that the list lacks."""
+        servers = [server for server in self._servers if server not in self.rows]
+        rows = self._dice.sample(servers, 1)
+        for name in self._dice.sample(("cpus", "memory", "drives", "boot_devices", "switches", "adapters"), 2):
+            rows += self._dice.sample([part.id for part in BUNDLED.groups[name] if part.id not in self.rows], 1)
+        return rows
+
+    def sizer(self, rows):
+        """Return the sizer with these rows. As in an import, an option becomes a product beside its example."""
+        terms = {"source": "list", "date": DAY, "valid_until": DAY.replace(year=DAY.year + 1), "confidence": "A"}
+        prices = {row: Price(net=self._nets[row], **terms) for row in rows}
+        options = {row for row in rows if isinstance(BUNDLED.parts[row], OPTION_TYPES)}
+        others = {row: price for row, price in prices.items() if row not in options}
+        catalogue = with_prices(BUNDLED, others | {"pve-basic-1": Price(net=Decimal(370), **terms)}, "list")
+        groups = {}
+        for name, parts in catalogue.groups.items():
+            groups[name] = (*parts, *(_product_of(part, prices[part.id]) for part in parts if part.id in options))
+        return replace(SIZER, catalogue=with_price_levels(catalogue.replaced(groups)))
+
+    def priced_total(self, assessment):
+        """Return the total after the supplier has answered a request for the parts with example prices."""
+        total = assessment.chosen.price.total_net
+        for line in assessment.chosen.bill:
+            if line.price_indicative and line.part in BUNDLED.parts and line.group != "subscriptions":
+                asked = self._nets.get(line.part, line.unit_net * self._level)
+                total += line.quantity * (asked - line.unit_net)
+        return total
+
+
+def _product_of(part, price):
+    return part.model_copy(update={"id": f"{part.id}-own", "class_id": part.id, "price": price})
 
 
 def project_with(groups, **fields):

@@ -253,7 +253,7 @@ def test_removed_items_share_one_line_that_opens(person):
 
 def test_a_late_notice_does_not_move_the_rows(person, tab):
     top = tab.grid.mapTo(person.window, QPoint())
-    tab.notices.gap.frame.show()
+    tab.notices.redesign.frame.show()
     person.rest()
     assert tab.notices.height() > 0
     assert tab.grid.mapTo(person.window, QPoint()) == top

@@ -44,8 +44,6 @@ def design_notices(
     ways_back = [prices.way_back] if prices.way_back else []
     if changed_price is not None and has_lost_prices:
         yield DesignNotice(Level.ADVICE, changed_price, ways_back, is_unfolded=True)
-    if assessment.unused_server is not None:
-        yield DesignNotice(Level.ADVICE, assessment.unused_server, is_unfolded=True)
     missed = design.missed_requirements if design else ()
     ways_out = [prices.way_out] if prices.way_out else []
     worded = [finding.text for finding in findings]

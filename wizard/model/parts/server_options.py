@@ -52,6 +52,11 @@ def is_option_for(part: Part, server: Platform | Server) -> bool:
     return part.restriction is None or _meets(_server_words(server), part.restriction)
 
 
+def is_from_maker(server: Platform | Server, maker: str) -> bool:
+    """Return whether a server's name or data shows that this manufacturer has made it."""
+    return _words(maker) <= _server_words(server)
+
+
 def restrictions_met(catalogue: Catalogue, server: Platform | Server) -> frozenset[Restriction]:
     """Return a value that is equal for servers which take the same options of a catalogue."""
     return _restrictions_met(catalogue.restrictions, _server_words(server))

@@ -15,11 +15,11 @@ from wizard.model.results.assessment import Assessment
 from wizard.model.results.findings import Finding
 from wizard.model.values.judgement import Level
 from wizard.model.values.text import Text
+from wizard.ui.configurator.example_line import ExamplePricesLine
 from wizard.ui.configurator.notices import NoticeRows
 from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import localise, tr
 from wizard.ui.widgets.base import create_button
-from wizard.ui.widgets.price_gap_notice import PriceGapNotice
 from wizard.ui.widgets.redesign_notice import redesign_pricer
 from wizard.ui.widgets.results.price_changes import describe_price_changes
 
@@ -42,19 +42,19 @@ class OverviewNotices(QWidget):
         self.redesign = redesign_pricer(session, self)
         self.redesign.priced.connect(self._show_rows)
         session.costs_toggled.connect(self._show_rows)
-        self.gap_notice = PriceGapNotice(session)
-        self.gap_notice.checked.connect(self._show_rows)
+        self.example_line = ExamplePricesLine(session)
+        self.example_line.changed.connect(self._show_rows)
         self.more_button = create_button("", "link", name="more-warnings")
         self.more_button.setCheckable(True)
         self.more_button.toggled.connect(self._show_rows)
         self.more_button.hide()
-        self._column = QVBoxLayout()
-        self._column.addWidget(self.gap_notice)
-        self._column.addWidget(self._list)
-        self._outer = QHBoxLayout(self)
-        self._outer.setContentsMargins(0, 0, 0, 0)
-        self._outer.addLayout(self._column, 1)
-        self._outer.addWidget(self.more_button, 0, Qt.AlignmentFlag.AlignVCenter)
+        with_more = QHBoxLayout()
+        with_more.addWidget(self._list, 1)
+        with_more.addWidget(self.more_button, 0, Qt.AlignmentFlag.AlignVCenter)
+        self._column = QVBoxLayout(self)
+        self._column.setContentsMargins(0, 0, 0, 0)
+        self._column.addLayout(with_more)
+        self._column.addWidget(self.example_line)
 
     def show_assessment(self, assessment: Assessment | None, fault: str = "") -> None:
         """Take the findings of an assessment, or the reason why there is none; :meth:`show_prices` shows them."""
@@ -67,7 +67,7 @@ class OverviewNotices(QWidget):
         """Show the notices with the fixes and savings that are priced so far."""
         self._prices = prices
         self._only_blockers = only_blockers
-        self.gap_notice.setVisible(not only_blockers)
+        self.example_line.setVisible(not only_blockers)
         self._show_rows()
 
     def _notices(self) -> Iterator[DesignNotice]:
@@ -93,8 +93,7 @@ class OverviewNotices(QWidget):
         others = [] if self._only_blockers else [notice for notice in notices if notice.level is not Level.BLOCKER]
         on_top = [notice for notice in others if notice.is_unfolded]
         others = [notice for notice in others if not notice.is_unfolded]
-        has_gap = self.gap_notice.frame.isVisibleTo(self)
-        unfolded = 0 if blockers or has_gap else 1
+        unfolded = 0 if blockers else 1
         is_open = self.more_button.isChecked()
         shown = blockers + on_top + (others if is_open else others[:unfolded])
         self._list.show_notices([(notice.level, localise(notice.text), notice.finding) for notice in shown])
@@ -104,5 +103,6 @@ class OverviewNotices(QWidget):
         self.more_button.setText(tr("Show fewer") if is_open else tr("{n} more", n=folded))
         self.more_button.setAccessibleName(tr("{n:more notice|more notices}", n=folded))
         self.more_button.setVisible(folded > 0)
-        self._column.setSpacing(5 if has_gap and shown else 0)
-        self._outer.setContentsMargins(0, _GAP if shown or has_gap else 0, 0, 0)
+        has_line = self.example_line.frame.isVisibleTo(self)
+        self._column.setSpacing(5 if has_line and shown else 0)
+        self._column.setContentsMargins(0, _GAP if shown or has_line else 0, 0, 0)

@@ -21,6 +21,17 @@ class WrappingRow(QWidget):
         for widget in widgets:
             widget.setParent(self)
 
+    def show_only(self, shown: Sequence[QWidget]) -> None:
+        """Place these of its widgets, and hide the others."""
+        for widget in self.widgets:
+            if widget not in shown:
+                widget.hide()
+        self.widgets = shown
+        self._place_widgets()
+        for widget in shown:
+            widget.show()
+        self.updateGeometry()
+
     def hasHeightForWidth(self) -> bool:
         return True
 
@@ -32,6 +43,9 @@ class WrappingRow(QWidget):
 
     @guard_exceptions
     def resizeEvent(self, event: QResizeEvent) -> None:
+        self._place_widgets()
+
+    def _place_widgets(self) -> None:
         for widget, place in zip(self.widgets, self._places(self.width()), strict=True):
             widget.setGeometry(place)
 

@@ -9,7 +9,7 @@ from PySide6.QtCore import Signal
 from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QBoxLayout, QFrame, QHBoxLayout, QVBoxLayout, QWidget
 
-from wizard.choices.design.price_gaps import PriceGap, undecided_price_gap
+from wizard.choices.design.price_gaps import USE_EXAMPLE_PARTS, PriceGap, undecided_price_gap
 from wizard.model.results.change_pricing import ChangePricer
 from wizard.model.values.text import Text
 from wizard.ui.runtime.exception_guard import guard_exceptions
@@ -37,9 +37,9 @@ class PriceGapNotice(QWidget):
         self.pricer: BackgroundPricer[_Checked | None] = BackgroundPricer(session, _check, None, self)
         self.pricer.priced.connect(self._on_priced)
         self.label = create_label("", wrap=True)
-        self.use_button = create_button(tr("Use example parts"), name="use-cheaper-parts")
+        self.use_button = create_button(localise(USE_EXAMPLE_PARTS), name="use-cheaper-parts")
         self.use_button.clicked.connect(self._use_parts)
-        decline_button = create_button(tr("Only my parts"), "link", name="decline-cheaper-parts")
+        decline_button = create_button(tr("Keep this design"), "link", name="decline-cheaper-parts")
         decline_button.clicked.connect(self._decline_parts)
         self.frame = QFrame()
         self.frame.setProperty("role", "notice")
@@ -92,13 +92,12 @@ class PriceGapNotice(QWidget):
     def _use_parts(self) -> None:
         if (gap := self.gap) is not None:
             self.frame.hide()
-            self._session.apply_change(gap.applied_to(self._session.project), Text("Use example parts"))
+            self._session.apply_change(gap.applied_to(self._session.project), USE_EXAMPLE_PARTS)
 
     def _decline_parts(self) -> None:
         if (gap := self.gap) is not None:
             self.frame.hide()
-            catalogue = self._session.services.sizer().catalogue
-            self._session.apply_change(gap.with_only_own_parts(self._session.project, catalogue), Text("Only my parts"))
+            self._session.apply_change(gap.declined_in(self._session.project), Text("Keep this design"))
 
 
 def _check(pricer: ChangePricer) -> Iterator[_Checked]:
