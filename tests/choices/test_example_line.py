@@ -128,10 +128,18 @@ def test_only_my_parts_and_the_way_back_have_opposite_prices():
 
 
 @pytest.mark.slow
-def test_a_large_saving_with_example_servers_is_offered():
+def test_a_large_saving_with_example_servers_is_offered_only_above_the_budget():
     deal = Deal(project_with(vm_groups((20, 4, 8, 200))), sizer_listing(("as-1115cs", "epyc-9354p")))
     assert node_model(deal.design) == "as-1115cs"
-    assert line_of(deal).with_examples.total_net <= deal.total * Decimal("0.9")
+    assert line_of(deal).with_examples is None
+    deal.answer({"budget.net": 1000})
+    assert line_of(deal).with_examples.total_net <= deal.total * Decimal("0.97")
+
+
+@pytest.mark.slow
+def test_a_server_that_would_miss_the_standard_is_named_with_that_drawback():
+    line = line_of(Deal(project_with(vm_groups((60, 2, 6, 100))), sizer_listing(("r360",))))
+    assert plain(line.server.text).endswith(", and would miss the design standard.")
 
 
 @pytest.mark.slow

@@ -240,7 +240,7 @@ def test_a_missing_card_or_cable_changes_no_topology(vms, lacking):
 
 def test_an_own_card_with_one_speed_serves_at_ten():
     others = [card.id for card in BUNDLED.adapters if card.id not in ("nic-25g-2-bcm", "nic-1g-4")]
-    deal = deal_of(30, sizer=sizer_without(*others))
+    deal = deal_of(30, sizer=sizer_without(*others), preferences__only_own_parts=True)
     assert outline(deal.design) == outline(deal_of(30).design)
     assert not deal.assessment.missing_prices
     speeds = {(run.start.card, run.gbps) for run in deal.design.cabling if run.start.device == "node-1"}

@@ -36,7 +36,7 @@ from wizard.sending.revisions import freeze_revision
 
 pytestmark = pytest.mark.slow
 QUOTE = project_with()
-BINDING = change_terms(QUOTE, mode="binding")
+BINDING = with_answers(change_terms(QUOTE, mode="binding"), {"preferences.only_own_parts": True})
 
 
 def one_maker(maker, without=()):
@@ -89,7 +89,7 @@ def test_a_slow_module_is_used_only_without_a_fast_one_and_with_a_warning():
 @pytest.mark.parametrize(
     ("without", "named"),
     [
-        ("DAC", "; 25 Gbit/s DAC cable, 3 m."),
+        ("DAC", ": 25 Gbit/s DAC cable, 3 m."),
         ("RDIMM", "GB DDR5 RDIMM module for ProLiant Compute DL380 Gen12 8SFF"),
         ("PCIe", "PCIe card with "),
     ],

@@ -10,9 +10,9 @@ from tests.support.prices.partner_files import OWN_PARTS, SLOTS, partner_project
 from wizard.choices.design.price_gaps import find_price_gap
 from wizard.flow.offers import make_offer
 from wizard.flow.sizing import Sizer
+from wizard.model.inputs.answers import with_answer
 from wizard.model.parts.price_mapping import PriceMapping
 from wizard.model.values.units import TB
-from wizard.offer.items.position_edits import change_terms
 from wizard.persistence.catalogues import bundled_catalogue, read_catalogue, write_catalogue
 from wizard.persistence.rulebook import bundled_rulebook
 from wizard.prices.price_lists.price_list_import import import_price_list
@@ -71,7 +71,7 @@ def test_both_types_of_offer_use_the_same_own_parts(tmp_path):
         sizer.size(partner_project(mode=mode), DAY, depth="offered").chosen for mode in ("indication", "binding")
     )
     assert quote.configuration == binding.configuration
-    assert {line.group for line in quote.bill if line.price_indicative and not line.is_estimate} == {"subscriptions"}
+    assert quote.configuration.clusters[0].groups[0].chassis.part.number == "X-1"
 
 
 def test_a_colleague_gets_the_markup_and_the_parts_with_the_catalogue(tmp_path):
@@ -85,7 +85,7 @@ def test_a_colleague_gets_the_markup_and_the_parts_with_the_catalogue(tmp_path):
 
 def test_a_missing_part_that_makes_the_design_dearer_is_named_with_its_saving(tmp_path):
     sizer = Sizer(imported(tmp_path, [row for row in OWN_PARTS if row[0] != "H-18"])[0], bundled_rulebook())
-    project = change_terms(partner_project(), mode="binding")
+    project = with_answer(partner_project(mode="binding"), "preferences.only_own_parts", True)
     offer = make_offer(project, sizer.size(project, DAY, depth="offered"), on=DAY)
     gap = find_price_gap(project, offer, sizer.size)
     cheaper = gap.applied_to(project)
@@ -100,10 +100,10 @@ def test_a_missing_part_that_makes_the_design_dearer_is_named_with_its_saving(tm
 
 @pytest.mark.slow
 def test_the_notice_on_missing_parts_leads_with_a_changed_number_of_nodes(tmp_path):
-    deal = deal_of(400, sizer=Sizer(imported(tmp_path)[0], bundled_rulebook()))
+    deal = deal_of(400, sizer=Sizer(imported(tmp_path)[0], bundled_rulebook()), preferences__only_own_parts=True)
     gap = find_price_gap(deal.project, deal.offer, deal.sizer.size)
     nodes = f"{deal.design.node_count} nodes instead of {gap.cheaper.chosen.node_count}"
-    assert str(gap.text).startswith(f"With only your parts, the design has {nodes}.")
+    assert str(gap.text).startswith(f"With your parts, the design has {nodes}.")
 
 
 def test_a_column_called_article_holds_the_part_numbers(tmp_path):

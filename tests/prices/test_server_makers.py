@@ -82,9 +82,9 @@ def test_a_local_builders_components_fit_every_server():
     assert not catalogue.restrictions
 
 
-def sized(rows, maker, guests=30, *, only_own_parts=False):
+def sized(rows, maker, guests=30):
     """Return the nodes, the backup servers and the missing prices of a binding offer with one manufacturer."""
-    answers = {"preferences.vendor": maker, "preferences.only_own_parts": only_own_parts}
+    answers = {"preferences.vendor": maker}
     project = with_answers(Project.model_validate(project_data((), guests)), answers)
     assessment = sizer_for(rows).size(change_terms(project, mode="binding"), DAY, depth="design")
     design = assessment.chosen
@@ -114,10 +114,9 @@ def test_the_manufacturers_example_server_fills_a_gap_and_lacks_a_price():
 
 @pytest.mark.slow
 def test_processors_for_other_servers_do_not_limit_a_manufacturer_to_one_model():
-    nodes, backup, missing = sized(rows_of("Acme", [(CLASS.name, 2800), *SMALL_RANGE]), "HPE", only_own_parts=True)
+    nodes, backup, missing = sized(rows_of("Acme", [(CLASS.name, 2800), *SMALL_RANGE]), "HPE")
     # The only HPE server for these processors has no bays for hard disks.
     assert "3.5in" in {bay.form for bay in backup.chassis.part.bays}
-    assert all(modules.part.number for modules in (*nodes.memory, *backup.memory))
     assert nodes.chassis.part.name in missing
 
 

@@ -138,11 +138,30 @@ def test_the_backup_list_has_the_own_servers_that_may_hold_backups_and_three_exa
     assert {"backup-2u-8lff", "backup-2u-12lff", "backup-4u-36lff"} <= set(listed)
 
 
-def test_the_backup_list_keeps_to_the_named_manufacturer():
+def test_the_backup_list_has_all_own_servers_and_the_examples_of_the_named_manufacturer():
     deal = deal_of(30, sizer=sizer_with_own("r760xd2", "alletra-4120"), preferences__vendor="Dell")
     servers = shortlist(deal, "backup_platform")
     assert servers[0].id == "r760xd2"
-    assert all(server.is_made_by("Dell") for server in servers)
+    assert [server.id for server in servers if not server.is_made_by("Dell")] == ["alletra-4120"]
+
+
+def test_the_list_of_servers_has_the_own_ones_of_another_manufacturer_but_no_third_ones_examples():
+    deal = deal_of(30, sizer=sizer_with_own("sr635-v3"), preferences__vendor="Dell")
+    servers = shortlist(deal, "platform")
+    assert "sr635-v3" in [server.id for server in servers]
+    assert {maker for server in servers for maker in server.makers} == {"Dell", "Lenovo"}
+
+
+@pytest.mark.slow
+def test_a_row_names_other_modules_and_only_my_parts_keeps_to_the_own_ones():
+    sizer = sizer_with_own("r7715", "r770", "ram-rdimm-64", "ram-rdimm-32", "epyc-9355", "xeon-6530p")
+    for only_own, has_examples in ((False, True), (True, False)):
+        deal = deal_of(30, sizer=sizer, preferences__vendor="Dell", preferences__only_own_parts=only_own)
+        deal.set("memory_per_node", 768 * 2**30)
+        (price,) = price_parts(deal.pricer, deal.editor(), "platform", ["r770"])
+        (modules,) = price.design.configuration.clusters[0].groups[0].memory
+        assert (modules.part.id not in ("ram-rdimm-64", "ram-rdimm-32")) == has_examples
+        assert ("GiB at example prices" in str(price.describe_effects())) == has_examples
 
 
 def test_a_backup_server_gets_other_drives_before_it_is_bought_twice():

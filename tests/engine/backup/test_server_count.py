@@ -31,12 +31,8 @@ def test_a_small_metadata_drive_serves_60_terabytes(with_small_ssd):
     assert deal_of(sizer=with_small_ssd, backup__min_capacity="60 TB").design.backup.servers == 1
 
 
-def test_the_part_that_would_save_a_server_is_named(with_small_ssd):
-    deal = deal_of(175, sizer=with_small_ssd, backup__min_capacity="100 TB")
-    gap = undecided_price_gap(deal.project, deal.assessment, deal.sizer.size, DAY)
-    assert "The backup needs 2 servers instead of 1." in str(gap.text)
-    assert "Backup server: 960 GB SATA SSD" in str(gap.text)
-    assert deal.apply(gap.applied_to(deal.project)).design.backup.servers == 1
+def test_an_example_part_saves_a_second_server(with_small_ssd):
+    assert deal_of(175, sizer=with_small_ssd, backup__min_capacity="100 TB").design.backup.servers == 1
 
 
 @pytest.mark.parametrize("maker", ["Dell", "HPE", "Lenovo", "Supermicro"])

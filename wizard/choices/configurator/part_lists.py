@@ -66,8 +66,10 @@ class PartList:
         """Return the offered backup server, the seller's own, the cheapest of a few sizes, and the nodes' model."""
         servers = [server for server in self._preferred_first(Platform) if "backup" in server.roles]
         proposed = [server for server in servers if server.is_proposed_for(self.manufacturer)]
-        own = [server for server in servers if self._is_always_listed(server)]
-        made_for_backups = [server for server in proposed if server.is_made_for_backups]
+        own = [server for server in servers if self.catalogue.is_listed_by_vendor(server)]
+        made_for_backups = [
+            server for server in proposed if server.is_made_for_backups and self._is_sellers_make(server)
+        ]
         sizes = _first_of_each(made_for_backups, lambda server: server.bay_count)
         examples = [server for server in sizes if not self.catalogue.is_listed_by_vendor(server)]
         node_model = None if self.edit is None else self.edit.values.get("platform")
@@ -92,10 +94,13 @@ class PartList:
             return part.is_made_by(self.manufacturer)
         return part.server_maker.casefold() in ("", self.manufacturer.casefold())
 
-    def _is_always_listed(self, server: Platform) -> bool:
-        """Return whether a server is the seller's own, and not from another manufacturer than the project names."""
-        is_other_make = bool(server.makers) and not self._suits_manufacturer(server)
-        return self.catalogue.is_listed_by_vendor(server) and not is_other_make
+    def _is_sellers_make(self, server: Platform) -> bool:
+        """Return whether an example server is generic, or of a make that the seller lists or has chosen."""
+        own = [part for part in self.catalogue.platforms if self.catalogue.is_listed_by_vendor(part)]
+        if not (own and server.makers):
+            return True
+        makers = {maker for part in own for maker in part.makers} | {self.manufacturer or ""}
+        return any(map(server.is_made_by, makers))
 
     def _nodes_with(self, pin: str, part: Part) -> NodeGroup | None:
         assert self.edit is not None
@@ -186,16 +191,16 @@ class PartList:
         for server in servers:
             if server.id == offered.id:
                 continue
-            if self._is_always_listed(server):
+            if self.catalogue.is_listed_by_vendor(server):
                 own.append(server)
-            elif server.is_node:
+            elif server.is_node and self._is_sellers_make(server):
                 others.append(server)
         further: list[Platform] = []
         cents = {}
         for server in others:
             if 1 + len(own) + len(further) >= _SERVERS:
                 break
-            is_preferred = self.catalogue.is_listed_by_vendor(server) or server.is_made_by(self.manufacturer or "")
+            is_preferred = server.is_made_by(self.manufacturer or "")
             is_new_make = all(server.makers != other.makers for other in (*own, *further))
             if not (is_preferred or is_new_make):
                 continue

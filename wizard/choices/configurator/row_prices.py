@@ -94,6 +94,12 @@ class RowPrice:
             return None
         return Text("Holds {size:size} of backups.", size=int(row.available * TIB))
 
+    def _changes_to_example_modules(self) -> bool:
+        """Return whether the nodes had memory at the seller's prices, and now get modules that the list lacks."""
+        assert self.change.basis is not None
+        had_examples = _has_example_modules(self.change.basis.assessment.chosen, self.scope)
+        return _has_example_modules(self.design, self.scope) and not had_examples
+
     def _describe_other_parts(self) -> Text | None:
         if self.design is None or self.change.basis is None:
             return None
@@ -108,7 +114,9 @@ class RowPrice:
         names = []
         if changed & {"cpu", "sockets"} and "cpu" in after:
             names.append(Text("{n} × {part}", n=after["sockets"], part=short_part_name(parts[after["cpu"]])))
-        if "memory_per_node" in changed:
+        if self._changes_to_example_modules():
+            names.append(Text("{size:size} at example prices", size=after["memory_per_node"]))
+        elif "memory_per_node" in changed:
             names.append(Text("{size:size}", size=after["memory_per_node"]))
         if changed & {"drive", "drives_per_node"} and "drive" in after:
             names.append(Text("{n} × {part}", n=after["drives_per_node"], part=brief_part_name(parts[after["drive"]])))
@@ -118,6 +126,14 @@ class RowPrice:
         if names:
             return Text("Needs the {server} with {parts}.", server=server, parts=join_with_and(names))
         return Text("Needs the {server}.", server=server)
+
+
+def _has_example_modules(design: Design | None, scope: PinScope) -> bool:
+    cluster = shown_cluster(design, scope)
+    if design is None or cluster is None:
+        return False
+    modules = {modules.part.id for modules in main_nodes(cluster).memory}
+    return any(line.price_indicative for line in design.bill if line.part in modules)
 
 
 def _backup_part_names(backup: BackupConfiguration) -> list[Text]:

@@ -9,6 +9,7 @@ from wizard.choices.design.own_server import UnusedServer, price_unused_server
 from wizard.choices.design.price_gaps import USE_EXAMPLE_PARTS, undecided_price_gap
 from wizard.engine.search.example_parts import lists_hardware
 from wizard.flow.offers import make_offer
+from wizard.flow.outcome import budget_shortfall
 from wizard.flow.sizing import Sizer
 from wizard.model.results.change_pricing import Change, ChangePricer, PricedChange
 from wizard.model.sales.offer import Offer
@@ -30,7 +31,7 @@ class ExampleLine:
     only_own: PricedChange | None = None
     """The design in which example parts only fill the gaps, if that is another one."""
     with_examples: PricedChange | None = None
-    """The design with more example parts, if it costs considerably less or ends “Only my parts”."""
+    """The design with more example parts, if it ends “Only my parts” or helps to meet the budget."""
 
     def __bool__(self) -> bool:
         return bool(self.examples or self.server or self.with_examples)
@@ -52,8 +53,10 @@ def example_lines(pricer: ChangePricer, sizer: Sizer) -> Iterator[ExampleLine]:
         return
     if line.examples is not None:
         line = replace(line, only_own=_price_other_design(pricer, _only_own_change()))
-        yield line
-    yield replace(line, with_examples=_price_gap(pricer))
+    # Above the budget, the seller would otherwise give up requirements although a cheaper part would do.
+    if budget_shortfall(pricer.assessment) is not None:
+        line = replace(line, with_examples=_price_gap(pricer))
+    yield line
 
 
 def _draft_offer(pricer: ChangePricer) -> Offer | None:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from decimal import Decimal
 from functools import partial
 from typing import Final, Literal, NamedTuple
 
@@ -62,12 +63,14 @@ def price_unused_server(pricer: ChangePricer, sizer: Sizer) -> UnusedServer | No
 
 
 def _price_nodes(pricer: ChangePricer, sizer: Sizer, nodes: Sequence[Platform]) -> UnusedServer:
-    if (cheapest := _cheapest_use(pricer, sizer, "compute", nodes)) is not None:
-        server, change = cheapest
-        text = Text("Your {server} would cost {amount}.", server=_name(server), amount=_describe_difference(change))
-        return UnusedServer(text, change)
     design = pricer.assessment.chosen
     assert design is not None
+    if (cheapest := _cheapest_use(pricer, sizer, "compute", nodes)) is not None:
+        server, change = cheapest
+        text = Text("Your {server} would cost {amount}.")
+        if _missed_rules(change.design) - _missed_rules(design):
+            text = Text("Your {server} would cost {amount}, and would miss the design standard.")
+        return UnusedServer(text.filled(server=_name(server), amount=_describe_difference(change)), change)
     if _is_fixed(pricer.project, design, "compute"):
         return UnusedServer(_describe_reason(nodes, Text("the hardware that you have chosen needs another server")))
     if design.retained_nodes:
@@ -77,10 +80,14 @@ def _price_nodes(pricer: ChangePricer, sizer: Sizer, nodes: Sequence[Platform]) 
     return UnusedServer(Text("Your {server} cannot meet these requirements.", server=_name(nodes[0])))
 
 
+def _missed_rules(design: Design | None) -> set[str]:
+    return set() if design is None else {deviation.rule for deviation in design.deviations}
+
+
 def _cheapest_use(
     pricer: ChangePricer, sizer: Sizer, role: _Role, servers: Sequence[Platform]
 ) -> tuple[Platform, PricedChange] | None:
-    """Return the server that does the job at the lowest total, with its change."""
+    """Return the server that does the job at the lowest total, within the design standard if any does."""
     design = pricer.assessment.chosen
     assert design is not None
     maker = pricer.project.preferences.vendor
@@ -95,7 +102,12 @@ def _cheapest_use(
             continue
         if len(changed.blockers) <= len(design.blockers) and changed.retained_nodes >= design.retained_nodes:
             uses.append((server, change))
-    return min(uses, key=lambda use: use[1].total_net or ZERO, default=None)
+
+    def rank(use: tuple[Platform, PricedChange]) -> tuple[int, Decimal]:
+        _, change = use
+        return len(_missed_rules(change.design) - _missed_rules(design)), change.total_net or ZERO
+
+    return min(uses, key=rank, default=None)
 
 
 def _with_server(pricer: ChangePricer, sizer: Sizer, role: _Role, server: Platform, project: Project) -> Project:

@@ -23,6 +23,7 @@ from wizard.model.parts.stated_terms import Term
 from wizard.model.values.faults import FileFault
 from wizard.model.values.progress import progress_stage
 from wizard.model.values.text import Text
+from wizard.persistence.catalogues import with_price_levels
 from wizard.persistence.files import LARGEST_FILE
 from wizard.prices.currencies import in_currency_of_first_list
 from wizard.prices.parts.articles import normalise_name, row_key, with_part_fields
@@ -199,7 +200,7 @@ def apply_price_list(catalogue: Catalogue, prices: PriceList, on: date) -> tuple
     changes_parts = bool(state.new_prices or not_new or is_corrected)
     if not (changes_parts or proposals or state.questions):
         report = replace(report, currency_notes=())  # Only prices of parts set the catalogue's currency.
-    updated = _updated_catalogue(state) if changes_parts else catalogue
+    updated = with_price_levels(_updated_catalogue(state)) if changes_parts else catalogue
     if report.kept_rows:
         currency = prices.currency or updated.currency
         source = RowSource(file=prices.file, imported_on=on, currency=currency, valid_until=prices.last_day)

@@ -53,8 +53,8 @@ class OverviewNotices(QWidget):
         with_more.addWidget(self.more_button, 0, Qt.AlignmentFlag.AlignVCenter)
         self._column = QVBoxLayout(self)
         self._column.setContentsMargins(0, 0, 0, 0)
-        self._column.addLayout(with_more)
         self._column.addWidget(self.example_line)
+        self._column.addLayout(with_more)
 
     def show_assessment(self, assessment: Assessment | None, fault: str = "") -> None:
         """Take the findings of an assessment, or the reason why there is none; :meth:`show_prices` shows them."""
@@ -67,7 +67,6 @@ class OverviewNotices(QWidget):
         """Show the notices with the fixes and savings that are priced so far."""
         self._prices = prices
         self._only_blockers = only_blockers
-        self.example_line.setVisible(not only_blockers)
         self._show_rows()
 
     def _notices(self) -> Iterator[DesignNotice]:
@@ -103,6 +102,7 @@ class OverviewNotices(QWidget):
         self.more_button.setText(tr("Show fewer") if is_open else tr("{n} more", n=folded))
         self.more_button.setAccessibleName(tr("{n:more notice|more notices}", n=folded))
         self.more_button.setVisible(folded > 0)
+        self.example_line.setVisible(not (blockers or self._only_blockers))
         has_line = self.example_line.frame.isVisibleTo(self)
         self._column.setSpacing(5 if has_line and shown else 0)
         self._column.setContentsMargins(0, _GAP if shown or has_line else 0, 0, 0)
