@@ -41,6 +41,8 @@ def write_edited_deal(checkout, folder, case):
         command_seconds(checkout, folder, "import", SAMPLE_EXPORT, "--accept-proposals", "--out", path)
     elif case == "20 kept Ceph nodes":
         write_kept_ceph_nodes(path, scaled(20, 3))
+    elif "kept Ceph nodes" in case:
+        write_kept_ceph_nodes(path, 4)
     elif case == "2,000 VMs with a budget":
         write_deal(path, vm_rows(2_000, 3), budget={"net": 1_500_000})
     elif case == "typed list with a budget":
@@ -53,6 +55,7 @@ def write_edited_deal(checkout, folder, case):
 EDITED_DEALS = [
     "imported hosts with a seller's list",
     "20 kept Ceph nodes",
+    "4 kept Ceph nodes with a seller's list",
     "imported hosts that are not kept",
     "seller's list",
     "typed list",

@@ -1,6 +1,7 @@
 """Worked examples of how example parts compete with a seller's own, and of the price level."""
 
 import json
+from datetime import timedelta
 from decimal import Decimal
 from fractions import Fraction
 
@@ -21,7 +22,7 @@ from wizard.model.inputs.answers import with_answers
 from wizard.model.parts.new_servers import new_servers
 from wizard.model.parts.node_group import replaced_module_count
 from wizard.model.values.text import Text
-from wizard.persistence.catalogues import catalogue_of, write_catalogue
+from wizard.persistence.catalogues import catalogue_of, with_price_levels, write_catalogue
 from wizard.prices.price_lists.price_list_import import with_prices
 
 OPTIONS = ("epyc-9124", "epyc-9354p", "ram-rdimm-32", "ram-rdimm-64", "ssd-nvme-ri-3.84tb", "hdd-16tb")
@@ -133,6 +134,27 @@ def test_examples_compete_at_the_price_level_plus_the_margin_but_never_below_the
     assert "ram-rdimm-32" not in handicaps
     assert {handicaps[part] for part in ("ram-rdimm-64", "hdd-8tb", "r7715", "sw-s5224f")} == {Fraction(factor)}
     assert "pve-basic-1" not in handicaps
+
+
+def test_the_level_includes_the_offers_markup():
+    price = sizer_listing(("ram-rdimm-32",)).catalogue.parts["ram-rdimm-32"].price
+    example = BUNDLED.parts["ram-rdimm-32"].price.net
+    at_cost = price.model_copy(update={"net": example, "purchase_net": example})
+    catalogue = with_price_levels(with_prices(BUNDLED, {"ram-rdimm-32": at_cost}, "list"))
+    project = with_answers(EIGHT_VMS, {"offer.markup_percent": 40})
+    handicaps = dict(example_terms(project, catalogue, SIZER.rulebook, DAY).handicaps)
+    assert handicaps["ram-rdimm-64"] == Fraction("1.4") * Fraction("1.15")
+
+
+def test_an_expired_price_counts_ten_times_once_its_class_has_a_newer_one():
+    catalogue = sizer_listing(("ram-rdimm-32", "ram-rdimm-64")).catalogue
+    module = catalogue.parts["ram-rdimm-32"]
+    last_year = DAY - timedelta(days=365)
+    expired = module.price.model_copy(update={"date": last_year, "valid_until": last_year})
+    earlier = module.model_copy(update={"id": "earlier", "class_id": module.id, "price": expired})
+    catalogue = with_prices(catalogue.replaced({"memory": (*catalogue.memory, earlier)}), {"ram-rdimm-64": expired}, "")
+    handicaps = dict(example_terms(EIGHT_VMS, catalogue, SIZER.rulebook, DAY).handicaps)
+    assert [handicaps.get(part) for part in ("earlier", "ram-rdimm-32", "ram-rdimm-64")] == [10, None, None]
 
 
 def test_a_kind_without_an_own_price_has_the_median_level_of_the_others():
