@@ -66,7 +66,8 @@ EDITED_DEALS = [
 
 @pytest.mark.parametrize("case", scaled(EDITED_DEALS, ["20 kept Ceph nodes"]))
 def test_edit_against_the_baseline(baseline, tmp_path, case):
-    paths = {checkout: write_edited_deal(checkout, tmp_path / checkout.name, case) for checkout in (ROOT, baseline)}
+    folders = {ROOT: tmp_path / "now", baseline: tmp_path / "earlier"}
+    paths = {checkout: write_edited_deal(checkout, folder, case) for checkout, folder in folders.items()}
 
     def usage(checkout):
         path = paths[checkout]
