@@ -40,6 +40,11 @@ def import_server(words, catalogue=None, number="EX-1"):
         (", with PSU, IPMI licence", "supplies management", "", "600"),
         (", mit Netzteil, IPMI", "supplies", "", "850"),
         (", excl. 3 years warranty", "", "", "1,250"),
+        (", 2x 1100W", "supplies", "", "850"),
+        (", 1.100 W redundant", "supplies", "", "850"),
+        (", 1x 1100W", "", "", "1,250"),
+        (", up to 2x 350W", "", "", "1,250"),
+        (", ohne Netzteile (2x 1100W)", "", "", "1,250"),
     ],
 )
 def test_a_row_says_what_its_server_comes_with(words, includes, warranty, remaining):

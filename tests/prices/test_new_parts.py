@@ -53,7 +53,7 @@ def test_missing_data_is_asked_only_of_parts_that_a_design_could_use(tmp_path):
     rows = (*OWN_PARTS, ("Z-1", "Xeon E5-2680 v4", 90), ("Z-2", "Toner black", 50))
     catalogue, report = imported(tmp_path, rows, PriceMapping())
     assert [question.row.part for question in report.questions] == list(SLOTS)
-    assert all({"pcie_slots", "ocp_slots"} <= set(question.fields) for question in report.questions)
+    assert all("pcie_slots" in question.fields and "ocp_slots" not in question.fields for question in report.questions)
     assert by_number(catalogue).keys() == {number for number, _, _ in OWN_PARTS} - SLOTS.keys()
 
 

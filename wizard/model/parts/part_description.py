@@ -40,6 +40,7 @@ class PartDescription:
     endurance: str | None = None
     bus: str | None = None
     duty: str | None = None
+    """Set if the description of a hard disk or an SSD shows that it is made for servers."""
     ports: int | None = None
     """Number of ports of an adapter, of drives of a controller, or of a switch's main ports."""
     gbps: int | None = None

@@ -19,7 +19,7 @@ from wizard.prices.parts.products import ClassMatcher
 from wizard.prices.parts.servers import bays_of_product, roles_from_bays, stated_bays, variants_of_model
 from wizard.prices.reading.part_descriptions import describe_part
 from wizard.prices.reading.part_vocabulary import MAX_LENGTH, attribute_value
-from wizard.prices.reading.quotes.accessories import split_clauses
+from wizard.prices.reading.quotes.accessories import listed_supply_watts, split_clauses
 
 _GROUP_BY_KIND: Final = {
     "server": "platforms",
@@ -69,7 +69,7 @@ _PCIE_SLOTS: Final = re.compile(
     r"\b(\d{1,2}) ?x? pci-?e[\w. ]{0,8}(?:x(?:4|8|16)\b(?! (?:aiom|ocp|m\.2|nvme))|slots?\b)"
 )
 """Captures the number in “3x pcie 5.0 x16” or “2 pcie slots”, but not in “1x pcie 5.0 x16 aiom”."""
-_SUPPLY_WATTS: Final = r"2 ?x ?(\d{3,4}) ?w"
+_OCP_SLOT: Final = re.compile(r"\b(?:ocp|aiom)", re.IGNORECASE)
 _SINGLE_SOCKETS: Final = ("AM5", "SP6", "LGA1700")
 _COMPARED_ATTRIBUTES: Final = ("kind", "interface", "gbps", "mode", "cable")
 _FIELDS_OF_VARIANT: Final = ("name", "short_name", "example", "bays", "roles", "sata_ports")
@@ -162,11 +162,15 @@ def sketch_without_class(described: PartDescription, text: str, catalogue: Catal
 def _open_fields(group: str, described: PartDescription) -> tuple[str, ...]:
     """Return the fields with a default that must not apply unasked."""
     is_open = {
-        "power_loss_protection": group == "drives" and described.kind == "ssd" and described.endurance is None,
+        "power_loss_protection": group == "drives" and described.kind == "ssd" and not _is_data_centre_ssd(described),
         "sas": described.kind == "hdd" and described.interface is None,
         "grade": group == "switches",
     }
     return tuple(name for name, applies in is_open.items() if applies)
+
+
+def _is_data_centre_ssd(described: PartDescription) -> bool:
+    return described.endurance is not None and described.duty is not None
 
 
 def _number(pattern: str, text: str) -> Fraction | None:
@@ -203,7 +207,7 @@ def _stated_values(described: PartDescription, text: str) -> dict[str, Any]:
                 "form": described.form if described.form in get_args(DriveForm) else None,
                 "bytes": gigabytes and int(gigabytes * GB),
                 "dwpd": _number(r"(\d{1,2}(?:[.,]\d)?) ?dwpd", text) or _DWPD.get(described.endurance or ""),
-                "power_loss_protection": True if described.endurance else None,
+                "power_loss_protection": True if _is_data_centre_ssd(described) else None,
             }
         case "nic" | "host-adapter":
             return {"ports": ports, "slots": ("ocp",) if described.slot == "ocp" else ("pcie",)}
@@ -312,7 +316,7 @@ def _stated_of_server(described: PartDescription, text: str) -> dict[str, Any]:
     values["pcie_slots"] = sum(map(int, _PCIE_SLOTS.findall(text.casefold())))
     values["server_maker"] = described.server_maker
     values["needs_drive_cage"] = described.is_built_to_order
-    if watts := _whole(_SUPPLY_WATTS, ", ".join(split_clauses(text).included)):
+    if watts := listed_supply_watts(text):
         values |= {"supply_watts": (watts,), "includes": ("supplies",)}
     if "tower" in described.words and not values["rack_units"]:
         values["form"] = "tower"
@@ -327,6 +331,24 @@ def _shared_by_variants(described: PartDescription, catalogue: Catalogue) -> dic
     ]
     first = variants[0] if variants else {}
     return {name: value for name, value in first.items() if all(other.get(name) == value for other in variants)}
+
+
+def with_ocp_slots(server: PartSketch, text: str, catalogue: Catalogue) -> PartSketch:
+    """Return a server's sketch with OCP slots. Few lists state them, so it gets the fewest of similar servers."""
+    values = server.values
+    if "ocp_slots" in values:
+        return server
+    clauses = split_clauses(text)
+    if any(map(_OCP_SLOT.search, clauses.excluded)):
+        return server.with_values({"ocp_slots": 0})
+    build = (values.get("form", "rack"), values.get("sockets", 1))
+    similar = [other for other in catalogue.platforms if (other.form, other.sockets) == build and not other.maker_only]
+    families = set(values.get("cpu_families", ()))
+    closest = [other for other in similar if families & set(other.cpu_families)] or similar
+    slots = min((other.ocp_slots for other in closest), default=0)
+    if any(map(_OCP_SLOT.search, clauses.included)):
+        slots = max(slots, 1)
+    return server.with_values({"ocp_slots": slots, "assumed": (*values.get("assumed", ()), "ocp_slots")})
 
 
 def with_cpu_families(sketch: PartSketch, families: tuple[str, ...], catalogue: Catalogue) -> PartSketch:

@@ -13,7 +13,7 @@ from wizard.model.parts.catalogue import NO_PRICE, Catalogue, Connector, DriveFo
 from wizard.model.parts.part_description import PartDescription
 from wizard.model.parts.price_mapping import PriceMapping
 from wizard.prices.parts.articles import product_name, row_key, server_maker_in
-from wizard.prices.parts.described_parts import most_similar, sketch_as, sketch_without_class
+from wizard.prices.parts.described_parts import most_similar, sketch_as, sketch_without_class, with_ocp_slots
 from wizard.prices.parts.part_sketches import PartSketch, parse_answers
 from wizard.prices.parts.products import part_id_from
 from wizard.prices.reading.licences_and_ups import describe_licence
@@ -165,6 +165,8 @@ def sketch_row(row: PriceRow, catalogue: Catalogue, group: str | None = None) ->
         return None
     if sketch.group == "platforms" and not sketch.values.get("server_maker"):
         sketch = sketch.with_values({"server_maker": server_maker_in(row.maker) or None})
+    if sketch.group == "platforms":
+        sketch = with_ocp_slots(sketch, row.text, catalogue)
     suggested = tuple(name for name in sketch.doubtful if name in sketch.values)
     article = {"number": row.maker_number or None, "ean": row.ean or None, "sold_as": product_name(row)[:300]}
     return sketch.with_values({**article, "assumed": (*sketch.values.get("assumed", ()), *suggested)})

@@ -86,7 +86,7 @@ _ESSENTIAL_ATTRIBUTES: dict[DescribedKind, tuple[str, ...]] = {
     "nic": ("ports", "gbps", "connector"),
     "boot-mirror": ("gigabytes",),
     "hdd": ("gigabytes", "interface", "duty"),
-    "ssd": ("gigabytes", "interface", "form", "endurance"),
+    "ssd": ("gigabytes", "interface", "form", "endurance", "duty"),
 }
 """What a description must state to be proposed for a part whose model it does not name."""
 _OWN_MODEL_ONLY = ("server", "switch")

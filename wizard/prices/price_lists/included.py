@@ -15,6 +15,7 @@ from wizard.model.values.text import Text
 from wizard.persistence.rulebook import bundled_rulebook
 from wizard.prices.reading.quotes.accessories import (
     listed_accessories,
+    listed_supply_watts,
     listed_warranty,
     named_accessories,
     split_clauses,
@@ -25,6 +26,7 @@ class Included(NamedTuple):
     """What a server comes with after its row was read."""
 
     accessories: tuple[Accessory, ...]
+    supply_watts: tuple[int, ...]
     warranty: str
     remarks: tuple[Text, ...]
     """Where the catalogue promises more than the row."""
@@ -34,6 +36,11 @@ def read_included(server: Platform, description: str) -> Included:
     """Add what a description names to what the catalogue has, which the user may have entered and therefore stays."""
     clauses = split_clauses(description)
     listed = listed_accessories([description])
+    supply_watts = server.supply_watts
+    if (watts := listed_supply_watts(description)) is not None:
+        listed = tuple(dict.fromkeys(("supplies", *listed)))
+        # The model may be sold with stronger ones, but this price is for these.
+        supply_watts = (watts,)
     added = [accessory for accessory in listed if accessory in server.article.lacks]
     # A warranty needs a period, and the first phrase is the server's name.
     name, *others = clauses.included or [""]
@@ -46,7 +53,7 @@ def read_included(server: Platform, description: str) -> Included:
     if warranty and warranty != server.warranty and promises_more(server.warranty, warranty):
         text = Text("the row states the warranty “{theirs}”, but the catalogue keeps “{ours}”")
         remarks.append(text.filled(theirs=warranty, ours=server.warranty))
-    return Included((*server.includes, *added), server.warranty or warranty, tuple(remarks))
+    return Included((*server.includes, *added), supply_watts, server.warranty or warranty, tuple(remarks))
 
 
 def describe_remaining_estimates(catalogue: Catalogue, part_ids: Iterable[str]) -> Text | None:

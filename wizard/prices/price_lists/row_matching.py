@@ -13,7 +13,7 @@ from typing import Literal, NamedTuple, cast
 from wizard.checkpoint import with_checkpoints
 from wizard.model.imported.price_list import PartQuestion, PriceRow, ProposedMatch, TakenPrice
 from wizard.model.labels.names import join_texts
-from wizard.model.parts.catalogue import Catalogue, Drive, Licence, Part, Platform, Price, Subscription
+from wizard.model.parts.catalogue import BootDevice, Catalogue, Drive, Licence, Part, Platform, Price, Subscription
 from wizard.model.parts.price_mapping import PriceMapping
 from wizard.model.values.faults import InputFault
 from wizard.model.values.money import ZERO, to_cents
@@ -189,7 +189,10 @@ def _doubt_about(state: ImportState, row: PriceRow, part: Part, price: Decimal |
     if price is None:
         asked = row.purchase_net or row.selling_net or row.list_net
         return (asked and query_price(part, row, asked, state.catalogue)) or Text("no usable price")
-    if isinstance(part, Drive) and part.kind == "hdd" and describe_part(row.text, row.maker).duty is None:
+    # An SSD for data is asked for its power-loss protection instead, and mirror kits are only made for servers.
+    is_hard_disk = isinstance(part, Drive) and part.kind == "hdd"
+    is_boot_drive = isinstance(part, BootDevice) and not part.mirrored
+    if (is_hard_disk or is_boot_drive) and describe_part(row.text, row.maker).duty is None:
         return Text("a new part; check that it is made for servers")
     return None
 
@@ -350,7 +353,7 @@ def _take_server(state: ImportState, row: PriceRow, part: Platform) -> None:
     fields = state.articles[part.id]
     listed = cast("Platform", with_part_fields(state.products.get(part.id, part), **fields))
     included = read_included(listed, row.text)
-    stated = {"includes": included.accessories, "warranty": included.warranty}
+    stated = {"includes": included.accessories, "supply_watts": included.supply_watts, "warranty": included.warranty}
     stated = {name: value for name, value in stated.items() if name not in listed.entered}
     server = _with_answers(state, row, with_part_fields(listed, **stated))
     state.take_for(row, server)

@@ -223,6 +223,8 @@ def _read_hdd(text: str) -> Fields:
 def _read_ssd(text: str) -> Fields:
     """Return the data of an SSD. An NVMe drive below 1 TB without a form factor is as likely an M.2 boot drive."""
     fields: Fields = _read_drive(text) | {"endurance": _endurance(text), "bus": attribute_value("bus", text)}
+    has_server_endurance = fields["endurance"] in ("read", "mixed")
+    fields["duty"] = "enterprise" if has_server_endurance else attribute_value("ssd_duty", text)
     is_large_nvme = fields["interface"] == "nvme" and (fields["gigabytes"] or 0) > 1000
     usual = "2.5in" if fields["interface"] == "sata" or is_large_nvme else None
     return fields | _stated_or_usual("form", attribute_value("form", text), usual)

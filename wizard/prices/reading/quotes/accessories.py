@@ -37,6 +37,14 @@ _TRAILING_REMARK = re.compile(
     re.IGNORECASE,
 )
 """What separates a remark from the thing before it, as in “rails (optional)”."""
+_RATING = r"([3-9]\d\d|[1-3][.,]?\d{3}) ?w(?:atts?)?\b"
+_SUPPLY_PAIR = re.compile(
+    rf"(?<![\w.])(?:2 ?[x×] ?|(?:dual|redundante?|1\+1) ){_RATING}|(?<![\w.]){_RATING} (?:redundant|1\+1)",
+    re.IGNORECASE,
+)
+"""Two power supplies by their rating alone, as in “2x 1100W”, “dual 800 W” or “1.600W redundant”."""
+_OTHER_RATING = re.compile(r"\b(?:up to|bis zu|max\w*|tdp|gpus?)\b|w (?:cpu|pro[cz]essor)", re.IGNORECASE)
+"""A limit or a consumer of power, as in “up to 2x 350W” or “2x 400W CPUs”."""
 
 
 class Clauses(NamedTuple):
@@ -77,6 +85,24 @@ def named_accessories(clauses: Sequence[str]) -> tuple[Accessory, ...]:
 def listed_accessories(texts: Iterable[str]) -> tuple[Accessory, ...]:
     """Return the accessories that a device's description or contents name as included."""
     return named_accessories([clause for text in texts for clause in split_clauses(text).included])
+
+
+def listed_supply_watts(description: str) -> int | None:
+    """Return the rating of the two power supplies that a server's description includes, if it states one.
+
+    Examples
+    --------
+    >>> listed_supply_watts("R7615 2U, 2x 1100W, rails"), listed_supply_watts("R7615 without PSU (2x 1100W)")
+    (1100, None)
+    """
+    clauses = split_clauses(description)
+    if "supplies" in named_accessories(clauses.excluded):
+        return None
+    for clause in clauses.included:
+        pair = _SUPPLY_PAIR.search(clause)
+        if pair is not None and not _OTHER_RATING.search(clause):
+            return int(re.sub("[.,]", "", pair[1] or pair[2]))
+    return None
 
 
 def listed_warranty(name: str, contents: Sequence[str]) -> str:
