@@ -34,6 +34,7 @@ from wizard.prices.price_lists.included import describe_remaining_estimates
 from wizard.prices.price_lists.row_matching import import_row, known_names, match_rows, propose_matches
 from wizard.prices.price_lists.row_prices import (
     price_amounts,
+    prices_for_more_sockets,
 )
 from wizard.prices.price_lists.selection import RowSelection
 from wizard.prices.price_lists.volume_prices import find_other_prices, report_other_prices, rows_without
@@ -255,7 +256,7 @@ def _updated_catalogue(state: ImportState) -> Catalogue:
         groups[state.new_lists.get(product.id) or lists[product.class_id]].append(product)
     groups["platforms"] = [_with_listed_cage(server, state) for server in groups["platforms"]]
     updated = catalogue.model_copy(update={name: tuple(parts) for name, parts in groups.items()})
-    return with_prices(updated, state.new_prices, label)
+    return with_prices(updated, state.new_prices | prices_for_more_sockets(state), label)
 
 
 def _with_listed_cage(server: Part, state: ImportState) -> Part:
