@@ -57,6 +57,13 @@ def saved(catalogue, project):
     return updated
 
 
+@pytest.mark.parametrize(("heading", "matches"), [("Warengruppe", 1), ("Product category 2", 1), ("Rabattgruppe", 0)])
+def test_the_product_group_is_searched(tmp_path, heading, matches):
+    rows = ("1;Firewalls;FortiGate 120G;2140,00", "2;Backup;Veeam Data Platform;1080,00")
+    catalogue = catalogue_with(write_list(tmp_path, rows, f"Art.-Nr.;{heading};Bezeichnung;HEK"))
+    assert len(hits_of(catalogue, "firewall 120")) == matches
+
+
 @pytest.mark.parametrize(
     ("query", "costs"),
     [

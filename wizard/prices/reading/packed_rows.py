@@ -23,6 +23,7 @@ from wizard.checkpoint import checkpoint, with_checkpoints
 from wizard.model.imported.price_list import PackedRows
 from wizard.model.parts.price_mapping import MAX_SAVED_MAPPINGS, MONEY_FIELDS, PriceField
 from wizard.tables.columns.cells import NumberStyle, column_texts
+from wizard.tables.columns.headings import product_group_columns
 from wizard.tables.files.tables import Cell, RawTable
 
 DiscountScale = Literal["percent", "fraction", "unclear"]
@@ -57,7 +58,7 @@ class UnpackedRows:
     """The mark of used stock that each row has from its sheet, its section or a footnote."""
     style: RowStyle
     searched_texts: Sequence[str]
-    """Each row's description, manufacturer and numbers in lower case, one on each line."""
+    """Each row's description, manufacturer, numbers and product group in lower case, one on each line."""
 
     def table_of(self, positions: Sequence[int]) -> RawTable:
         """Return a table with some of the rows."""
@@ -102,7 +103,8 @@ def unpack_rows(text: str) -> UnpackedRows | None:
     try:
         content = json.loads(zlib.decompress(base64.b64decode(text)))
         columns = content["columns"]
-        searched_columns = [column_texts(columns[column]) for column in content["searched"]]
+        searched = [*content["searched"], *product_group_columns(content["headings"][: len(columns)])]
+        searched_columns = [column_texts(columns[column]) for column in searched]
         searched_texts = ["\n".join(texts).casefold() for texts in zip(*searched_columns, strict=True)]
         style = _STYLE.validate_python(content["style"])
         return UnpackedRows(

@@ -153,6 +153,12 @@ def match_headings[Field: str](
     return tuple(assigned.get(column) for column in range(len(headings)))
 
 
+def product_group_columns(headings: Sequence[str]) -> list[int]:
+    """Return the columns of a price list that name a product group. A list may have one for each level."""
+    pattern = TERM_PATTERNS["product_group"]
+    return [column for column, heading in enumerate(headings) if pattern.fullmatch(heading.strip())]
+
+
 def count_matched_fields(headings: Sequence[str], fields: Mapping[Any, Sequence[str]]) -> int:
     """Return how many of ``fields`` the headings match."""
     return sum(meaning is not None for meaning in match_headings(headings, fields))
