@@ -247,7 +247,7 @@ def _node_lines(design: Design, language: Language) -> Iterator[str]:
                 count=nodes.count,
                 role=role,
                 place=location,
-                platform=nodes.platform_text,
+                platform=nodes.platform_name,
             ).render(language)
             continue
         yield Text(
@@ -255,7 +255,7 @@ def _node_lines(design: Design, language: Language) -> Iterator[str]:
             count=nodes.count,
             role=role,
             place=location,
-            platform=nodes.platform_text,
+            platform=nodes.platform_name,
             sockets=nodes.sockets,
             cpu=nodes.cpu_text or "–",
             memory=nodes.memory_bytes,

@@ -5,12 +5,11 @@ from __future__ import annotations
 from collections import Counter
 from dataclasses import replace
 
+from wizard.model.labels.names import short_name, short_part_name
 from wizard.model.parts.catalogue import Part
 from wizard.model.sales.node_model import NodeModel
 from wizard.model.sales.offer import Offer
 from wizard.model.values.proxmox_release import PVE_VERSION
-
-_CLASS_SUFFIX = " class"
 
 
 def with_named_products(offer: Offer) -> Offer:
@@ -36,14 +35,16 @@ def _node_models(offer: Offer) -> tuple[NodeModel, ...]:
         if chassis is None or not _is_sellers_choice(offer, chassis):
             continue
         is_class = chassis.generic and not chassis.sold_as
-        name = chassis.full_name.partition(", ")[0]  # What follows a comma describes the bays.
-        if is_class:
-            # A class has a name only if it is one manufacturer's model, as in “Supermicro AS-1115CS-TNR class”.
-            if chassis.vendor == "generic" or "/" in chassis.vendor or not name.endswith(_CLASS_SUFFIX):
-                continue
-            name = name.removesuffix(_CLASS_SUFFIX)
+        # A class has a name only if it is one manufacturer's model, as in “Supermicro AS-1115CS-TNR class”.
+        if is_class and (chassis.vendor == "generic" or "/" in chassis.vendor or not _is_class_of_model(chassis)):
+            continue
+        name = short_name(short_part_name(chassis, with_vendor=True))
         models.append(NodeModel(part_id, name, int(count), is_class))
     return tuple(models)
+
+
+def _is_class_of_model(chassis: Part) -> bool:
+    return chassis.name.startswith(f"{short_name(chassis.name)} class")
 
 
 def _is_sellers_choice(offer: Offer, chassis: Part) -> bool:

@@ -17,10 +17,10 @@ from wizard.model.labels.names import (
     STORAGE_LABELS,
     join_texts,
     join_with_and,
+    short_name,
     short_part_name,
     site_label,
 )
-from wizard.model.labels.part_kinds import model_name
 from wizard.model.labels.pin_table import backup_values, hardware_values, main_nodes
 from wizard.model.parts.catalogue import OPTION_TYPES, Cpu, Drive, Gpu, Part, Platform, Switch
 from wizard.model.parts.configuration import ClusterConfiguration
@@ -162,7 +162,7 @@ def brief_part_name(part: Part, *, with_vendor: bool = False, is_alone: bool = T
         size = Text("{size:number} TB", size=Fraction(part.bytes, TB))
         return Text("{name} {detail}", name=size, detail=BRIEF_DRIVE_KINDS[part.kind]) if is_alone else size
     if isinstance(part, Gpu):
-        return Text("{name}", name=part.full_name)
+        return Text("{name}", name=short_part_name(part, with_vendor=True))
     if isinstance(part, Cpu):
         return Text("{name}, {n:core|cores}", name=short_part_name(part), n=part.cores)
     if part.vendor == "generic" and not part.sold_as and isinstance(part, Platform) and part.has_known_bays:
@@ -172,7 +172,7 @@ def brief_part_name(part: Part, *, with_vendor: bool = False, is_alone: bool = T
     figures = ports and Text("{n} × {gbps} Gbit/s", n=ports.count, gbps=ports.gbps)
     if part.vendor == "generic" and not part.sold_as and figures:
         return figures
-    model = Text("{name}", name=model_name(part.full_name if with_vendor else short_part_name(part)))
+    model = Text("{name}", name=short_name(short_part_name(part, with_vendor=with_vendor)))
     return Text("{name}, {detail}", name=model, detail=figures) if figures else model
 
 

@@ -56,7 +56,9 @@ def price_unused_server(pricer: ChangePricer, sizer: Sizer) -> UnusedServer | No
         if (cheapest := _cheapest_use(pricer, sizer, "backup", for_backups)) is not None:
             server, change = cheapest
             text = Text("As the backup server, your {server} would cost {amount}.")
-            return UnusedServer(text.filled(server=_name(server), amount=_describe_difference(change)), change)
+            return UnusedServer(
+                text.filled(server=short_part_name(server), amount=_describe_difference(change)), change
+            )
     if lacks_own_nodes:
         return UnusedServer(_describe_reason(own, Text("your catalogue has own prices only for backup servers")))
     return None
@@ -70,14 +72,14 @@ def _price_nodes(pricer: ChangePricer, sizer: Sizer, nodes: Sequence[Platform]) 
         text = Text("Your {server} would cost {amount}.")
         if _missed_rules(change.design) - _missed_rules(design):
             text = Text("Your {server} would cost {amount}, and would miss the design standard.")
-        return UnusedServer(text.filled(server=_name(server), amount=_describe_difference(change)), change)
+        return UnusedServer(text.filled(server=short_part_name(server), amount=_describe_difference(change)), change)
     if _is_fixed(pricer.project, design, "compute"):
         return UnusedServer(_describe_reason(nodes, Text("the hardware that you have chosen needs another server")))
     if design.retained_nodes:
         return UnusedServer(_describe_reason(nodes, Text("the added nodes must match the existing servers")))
     if len(nodes) > 1:
         return UnusedServer(Text("None of your servers can meet these requirements."))
-    return UnusedServer(Text("Your {server} cannot meet these requirements.", server=_name(nodes[0])))
+    return UnusedServer(Text("Your {server} cannot meet these requirements.", server=short_part_name(nodes[0])))
 
 
 def _missed_rules(design: Design | None) -> set[str]:
@@ -160,7 +162,9 @@ def _reason_in_requirements(project: Project, own: Sequence[Platform], catalogue
 def _describe_reason(servers: Sequence[Platform], reason: Text) -> Text:
     if len(servers) > 1:
         return Text("None of your servers is used as a node, because {reason}.", reason=reason)
-    return Text("Your {server} is not used as a node, because {reason}.", server=_name(servers[0]), reason=reason)
+    return Text(
+        "Your {server} is not used as a node, because {reason}.", server=short_part_name(servers[0]), reason=reason
+    )
 
 
 def _describe_difference(change: PricedChange) -> Text:
@@ -172,8 +176,3 @@ def _describe_difference(change: PricedChange) -> Text:
     if difference < 0:
         return Text("{amount:number} {currency} less", amount=-difference, currency=currency)
     return Text("no more")
-
-
-def _name(server: Platform) -> str:
-    # A supplier's description goes on after the model: “PowerEdge R7615, 16x 2.5in, rails”.
-    return short_part_name(server).partition(", ")[0]

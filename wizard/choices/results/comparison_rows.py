@@ -140,7 +140,7 @@ def _describe_platforms(offer: Offer) -> Text | None:
     def describe(nodes: NodeSet) -> Text:
         if not nodes.platform:
             return Text("existing server")
-        return _describe_part(nodes.platform, nodes.platform_text, offer.sized)
+        return _describe_part(nodes.platform, nodes.platform_name, offer.sized)
 
     return _describe_nodes(describe, offer)
 

@@ -111,7 +111,9 @@ def _check_unapplied(design: Design, terms: OfferTerms, context: Context) -> Ite
         text = Text("{part}: the offer includes {sold}, too few to build this hardware. The figures assume {n}.")
         if line.group == UPS_HEADING:
             text = Text("{part}: the offer includes {sold} of {n}. To omit it, turn off “New UPS at each location”.")
-        yield context.finding(Level.BLOCKER, ASSEMBLY_RULE, text.filled(part=line.text, sold=sold, n=line.quantity))
+        yield context.finding(
+            Level.BLOCKER, ASSEMBLY_RULE, text.filled(part=line.article.shorten(line.text), sold=sold, n=line.quantity)
+        )
 
 
 def evaluate_with_keys(configuration: Configuration, original: Design, context: Context) -> Design:

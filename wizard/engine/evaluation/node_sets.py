@@ -13,7 +13,7 @@ from wizard.engine.network.cabling_table import cluster_site_names
 from wizard.engine.requirements.context import Context
 from wizard.engine.storage.figures import drive_groups, drive_sets
 from wizard.engine.topologies.site_pairs import backup_location, qdevice_location, witness_location
-from wizard.model.labels.names import short_part_name
+from wizard.model.labels.names import listed_part_name, short_part_name
 from wizard.model.parts.configuration import Configuration
 from wizard.model.parts.node_group import NodeGroup
 from wizard.model.results.bill import DriveSet, NodeSet, PortSet
@@ -57,7 +57,7 @@ def auxiliary_node_sets(configuration: Configuration, context: Context) -> Itera
             role="qdevice",
             count=1,
             platform=host.part.id,
-            platform_text=short_part_name(host.part),
+            platform_text=listed_part_name(host.part),
             cpu=None,
             cpu_text="",
             sockets=0,
@@ -67,6 +67,7 @@ def auxiliary_node_sets(configuration: Configuration, context: Context) -> Itera
             drives=(),
             ports=(),
             owned=host.owned,
+            short_platform_text=short_part_name(host.part),
         )
     if (backup := configuration.backup) is not None:
         for location, build, is_added in backup.machines():
@@ -85,7 +86,7 @@ def _node_set(
         drives += drive_sets(pool.special, "special")
     modules: dict[str, int] = {}
     for component in group.memory:
-        name = short_part_name(component.part)
+        name = listed_part_name(component.part)
         modules[name] = modules.get(name, 0) + component.count
     return NodeSet(
         site=site,
@@ -105,10 +106,11 @@ def _node_set(
         ),
         owned=group.owned,
         threads=group.threads,
+        short_platform_text=short_part_name(group.chassis.part) if group.chassis else "",
     )
 
 
 def _platform_name(group: NodeGroup) -> str:
     if group.chassis:
-        return short_part_name(group.chassis.part)
+        return listed_part_name(group.chassis.part)
     return group.server.name if group.server else ""

@@ -19,6 +19,7 @@ from wizard.engine.storage.node_pools import (
 from wizard.engine.topologies import erasure
 from wizard.engine.topologies.preconditions import collect_reasons
 from wizard.engine.topologies.spec import TopologySpec
+from wizard.model.labels.names import short_part_name
 from wizard.model.labels.pin_table import describe_pinned_properties
 from wizard.model.parts.catalogue import Cpu, Drive, Platform
 from wizard.model.parts.topology import Topology
@@ -210,7 +211,7 @@ def _incompatible_cpu_reason(cpu: Cpu, context: Context) -> Reason:
         text = Text(
             "{platform} supports {n:processor|processors} in the catalogue ({families}); {cpu} ({family}) is not "
             "among them.",
-            platform=platform.name,
+            platform=short_part_name(platform),
             n=compatible,
             families=", ".join(platform.cpu_families),
             cpu=cpu.name,
@@ -229,13 +230,15 @@ def _incompatible_cpu_reason(cpu: Cpu, context: Context) -> Reason:
 def _unusable_platform_reason(platform: Platform, context: Context) -> Reason:
     """Return the reason why a platform cannot host guests in any configuration."""
     if "compute" not in platform.roles:
-        text = Text("{platform} is built for hard disks; these VMs need flash storage.", platform=platform.name)
+        text = Text(
+            "{platform} is built for hard disks; these VMs need flash storage.", platform=short_part_name(platform)
+        )
     else:
         vendor = context.answers.pins.cpu_vendor
         allowed = [cpu for cpu in context.catalogue.cpus if vendor in (None, cpu.vendor)]
         text = Text(
             "{platform} ({families}) supports none of the available processors ({n}).",
-            platform=platform.name,
+            platform=short_part_name(platform),
             n=len(allowed),
             families=", ".join(platform.cpu_families),
         )
@@ -252,7 +255,7 @@ def _unsuitable_drive_reason(drive: Drive, context: Context) -> Reason | None:
         "choice.guest_drives",
         Text(
             "{drive} is not one of the flash drives with power-loss protection used for VMs ({n} in the catalogue).",
-            drive=drive.name,
+            drive=short_part_name(drive),
             n=suitable,
         ),
     )
@@ -292,9 +295,9 @@ def _build_bays_reason(largest: Shape, pool: DrivePool, variant: PlatformVariant
             "for them.",
             needed=required_storage_bytes(largest, context_for_medium(pool.medium, context)),
             drives=pool.drives,
-            drive=pool.drive.name,
+            drive=short_part_name(pool.drive),
             nodes=largest.nodes,
-            platform=variant.platform.name,
+            platform=short_part_name(variant.platform),
             bays=variant.bays_for(pool.drive),
         ),
     )

@@ -7,7 +7,7 @@ from collections.abc import Iterator, Sequence
 
 from wizard.handover.documents.steps import HANDOVER_DIR
 from wizard.model.delivery.handover import HandoverPlan
-from wizard.model.labels.names import join_texts, short_part_name
+from wizard.model.labels.names import join_texts, listed_part_name
 from wizard.model.parts.node_group import Drives, PoolLayout, total_count
 from wizard.model.values.text import Text
 from wizard.model.values.units import GIB, ceil_div
@@ -24,7 +24,7 @@ def bought_drives(pool: PoolLayout) -> PoolLayout:
 def describe_drives(components: Sequence[Drives]) -> Text:
     """List drives by quantity and model."""
     return join_texts(
-        Text("{n} × {name:part}", n=drives.count, name=short_part_name(drives.part)) for drives in components
+        Text("{n} × {name:part}", n=drives.count, name=listed_part_name(drives.part)) for drives in components
     )
 
 

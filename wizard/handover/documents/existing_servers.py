@@ -17,7 +17,7 @@ from wizard.handover.documents.steps import (
     run_on,
 )
 from wizard.model.delivery.handover import HandoverPlan, Installation, Machine
-from wizard.model.labels.names import TOPOLOGY_LABELS, join_texts, short_part_name
+from wizard.model.labels.names import TOPOLOGY_LABELS, join_texts, listed_part_name
 from wizard.model.parts.servers import describe_servers
 from wizard.model.values.text import Text
 
@@ -33,7 +33,7 @@ def added_parts(machine: Machine) -> list[Text]:
     if not machine.owned or (group := machine.group) is None:
         return []
     return [
-        Text("{n} × {name:part}", n=component.count, name=short_part_name(component.part))
+        Text("{n} × {name:part}", n=component.count, name=listed_part_name(component.part))
         for component in (group.cpus, *group.memory, group.boot, *group.expansion_cards)
         if component is not None and not component.owned
     ]

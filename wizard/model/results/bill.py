@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import date
 from fractions import Fraction
 from typing import Annotated, Literal
@@ -71,6 +71,13 @@ class NodeSet:
     """Memory of one node that is reserved for the host's services and its ZFS cache or OSDs."""
     threads: int = 0
     """Hardware threads of one node; 0 in a revision that was sent without them."""
+    short_platform_text: Annotated[str, Field(exclude=True)] = field(default="", compare=False)
+    """Empty for a server without a chassis, and in the revisions that earlier releases sent."""
+
+    @property
+    def platform_name(self) -> str:
+        """What a sentence calls the servers' model."""
+        return self.short_platform_text or self.platform_text
 
 
 @dataclass(frozen=True, slots=True)

@@ -34,7 +34,7 @@ def row_name(line: OfferLine | BillLine) -> Text:
     """Return the name of an item. A server is named by its role, as in Prices, and not by its model."""
     if line.server is not None and line.article.machine:
         return server_name(line)
-    return line.text
+    return line.article.shorten(line.text)
 
 
 def price_row_name(line: OfferLine) -> Text:

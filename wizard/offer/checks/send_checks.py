@@ -137,7 +137,7 @@ def describe_unpriced_items(offer: Offer) -> Iterator[Text]:
     """Name every item that the total leaves out because it has no price."""
     lines = [line for line in offer.lines if line.on_request and line.counted]
     if lines:
-        names = dict.fromkeys(line.text for line in lines)
+        names = dict.fromkeys(line.article.shorten(line.text) for line in lines)
         yield Text("Not in the total: {items}.", items=join_texts(names, "; "))
 
 
@@ -293,7 +293,7 @@ def check_unbilled_costs(design: Design) -> Iterator[Remark]:
         "{item}: only the purchase price is known, and the offer estimates the licences with it. Enter a markup or a "
         "margin for the whole offer, or a selling price in the catalogue."
     )
-    for name in dict.fromkeys(line.text for line in design.unbilled_lines if line.at_cost):
+    for name in dict.fromkeys(line.article.shorten(line.text) for line in design.unbilled_lines if line.at_cost):
         yield Remark("blocker", text.filled(item=name))
 
 

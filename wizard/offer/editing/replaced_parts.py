@@ -6,7 +6,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import Final
 
 from wizard.model.inputs.offer_terms import OfferTerms, SizedEdit
-from wizard.model.labels.names import join_texts
+from wizard.model.labels.names import join_texts, short_part_name
 from wizard.model.parts.catalogue import Part
 from wizard.model.results.design import Design
 from wizard.model.results.line_keys import split_key
@@ -31,9 +31,9 @@ def describe_replaced_parts(
     names = []
     named = set()
     for part, edit in _replaced_parts(terms, design, catalogue_parts):
-        names.append(_with_amount(Text("{name:part}", name=part.full_name), edit, shows_costs=shows_costs))
+        names.append(_with_amount(_name_of(part), edit, shows_costs=shows_costs))
         named.add(part.id)
-    names += [Text("{name:part}", name=part.full_name) for part in lost if part.id not in named]
+    names += [_name_of(part) for part in lost if part.id not in named]
     if not names:
         return None
     if len(names) == 1:
@@ -62,6 +62,10 @@ def _replaced_parts(
             continue
         if (heading, kind) in unpriced_kinds:
             yield part, edit
+
+
+def _name_of(part: Part) -> Text:
+    return Text("{name:part}", name=short_part_name(part, with_vendor=True))
 
 
 def _with_amount(name: Text, edit: SizedEdit, *, shows_costs: bool) -> Text:

@@ -118,7 +118,7 @@ def check_moved_list_prices(offer: Offer) -> Iterator[Remark]:
     text = Text("{item}: offered at {was:money}, but the list price is now {now:money}.")
     asks = offer.mode != "indication"
     for line, typed_net, listed_net in moved_list_prices(offer):
-        note = text.filled(item=line.text, was=typed_net, now=listed_net)
+        note = text.filled(item=line.article.shorten(line.text), was=typed_net, now=listed_net)
         yield Remark("note", note, line.key, asks_confirmation=asks, kind="moved-list-price")
 
 

@@ -235,4 +235,4 @@ def check_remedy_options(offer: Offer) -> Iterator[Remark]:
             )
         else:
             continue
-        yield Remark("blocker", text.filled(item=line.text), line.key)
+        yield Remark("blocker", text.filled(item=line.article.shorten(line.text)), line.key)

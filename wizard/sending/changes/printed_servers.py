@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 
-from wizard.model.labels.names import BRIEF_DRIVE_KINDS, join_texts, short_part_name
+from wizard.model.labels.names import BRIEF_DRIVE_KINDS, join_texts, listed_part_name, short_part_name
 from wizard.model.labels.part_kinds import summarise_ports
 from wizard.model.parts.catalogue import Adapter, Cable, Cpu, Drive, MemoryModule, Part, Platform, QuorumHost
 from wizard.model.results.bill import ServerType
@@ -38,6 +38,24 @@ def server_cells(
             yield f"spare {line.part}", Cell(spares, "detail")
         elif part is not None and not isinstance(part, Platform | Cpu | Cable):
             yield line.part, _part_cell(line, part)
+            yield from full_title_cells(line, part)
+
+
+def short_title(line: OfferLine, part: Part | None) -> Text:
+    """Return an item's title, with the short name in place of a supplier's description."""
+    if part is not None and _has_suppliers_text(line, part):
+        return _name_of(part)
+    return title_on_bill(line.key, line.text)
+
+
+def full_title_cells(line: OfferLine, part: Part | None) -> Iterator[tuple[str, Cell]]:
+    """Yield a supplier's description, which is shown if two revisions have other products of the same short name."""
+    if part is not None and _has_suppliers_text(line, part):
+        yield f"description of {line.part}", Cell(line.text, "detail", line.part)
+
+
+def _has_suppliers_text(line: OfferLine, part: Part) -> bool:
+    return bool(part.sold_as) and line.text == Text("{name:part}", name=part.sold_as)
 
 
 def _model_cells(server: ServerType, parts: Sequence[Part | None]) -> Iterator[tuple[str, Cell]]:
@@ -45,12 +63,14 @@ def _model_cells(server: ServerType, parts: Sequence[Part | None]) -> Iterator[t
     chassis = next((part for part in parts if isinstance(part, Platform)), None)
     if any(isinstance(part, QuorumHost) for part in parts):  # Its full name is that of a program.
         yield "value", Cell(Text("{n:server|servers}", n=server.count))
-    elif chassis is None or server.is_existing or (chassis.vendor in str(server.name) and not chassis.generic):
+    elif chassis is None or server.is_existing:
         yield "value", Cell(server.label)
-    elif chassis.generic and chassis.sold_as:
-        model = chassis.full_name.partition(", ")[0]  # What follows a comma describes the bays.
-        yield "value", Cell(Text("{n} × {part}", n=server.count, part=model))
-        yield "model", Cell(server.name, "detail", "value")
+    elif chassis.sold_as or short_part_name(chassis) != chassis.name:
+        # The names come from the part, because a revision of an earlier release has other words for the same server.
+        yield "value", Cell(Text("{n} × {part}", n=server.count, part=short_part_name(chassis)))
+        yield "model", Cell(Text("{name:part}", name=listed_part_name(chassis)), "detail", "value")
+    elif chassis.vendor in str(server.name) and not chassis.generic:
+        yield "value", Cell(server.label)
     elif chassis.generic:
         yield "value", Cell(Text("{n:server|servers}", n=server.count))
         yield "model", Cell(server.name, "detail")
@@ -63,7 +83,7 @@ def _part_cell(line: OfferLine, part: Part) -> Cell:
     explaining_cells: dict[type[Part], str] = {MemoryModule: "memory", Drive: "drives", Adapter: "ports"}
     follows = next((name for kind, name in explaining_cells.items() if isinstance(part, kind)), "value")
     quantity = line.quantity if line.per_server is None else line.per_server
-    text = Text("{n:number} × {part}", n=quantity, part=title_on_bill(line.key, line.text))
+    text = Text("{n:number} × {part}", n=quantity, part=short_title(line, part))
     return Cell(text, "detail", follows)
 
 

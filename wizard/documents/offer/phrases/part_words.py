@@ -7,6 +7,7 @@ from typing import Final, NamedTuple
 
 from wizard.documents.wording.formatting import MAX_SENTENCE_LENGTH, Formatter, truncate_line
 from wizard.model.inputs.offer_terms import KEPT_HEADING
+from wizard.model.labels.names import listed_part_name
 from wizard.model.labels.part_kinds import describe_part_kind
 from wizard.model.parts.catalogue import (
     Adapter,
@@ -55,11 +56,11 @@ def part_words(
     purpose = ""
     if line.priced and _purpose_matters(line, part, [parts.get(other.part) for other in neighbours]):
         purpose = truncate_line(formatter.render(_own_purpose(line)), MAX_SENTENCE_LENGTH)
-    own_name = "" if part is None or line.article.short_name else part.full_name
-    kind = None if part is None else describe_part_kind(part, own_name)
-    if part is None or kind is None or line.text != _with_spare_mark(line, Text("{name:part}", name=part.full_name)):
+    name = "" if part is None else _catalogue_name(line, part)
+    kind = None if part is None else describe_part_kind(part, "" if line.article.short_name else name)
+    if kind is None or not name:
         return PartWords(truncate_line(formatter.render(line.text), MAX_SENTENCE_LENGTH), "", purpose)
-    model = Text("{name:part}", name=line.article.short_name or part.full_name)
+    model = Text("{name:part}", name=line.article.short_name or name)
     if isinstance(part, BootDevice) and not part.mirrored and line.per_server is not None:
         model = (
             Text("{model}, mirrored", model=model)
@@ -68,6 +69,13 @@ def part_words(
         )
     kind = _with_spare_mark(line, kind)
     return PartWords(formatter.render(kind), truncate_line(formatter.render(model), MAX_SENTENCE_LENGTH), purpose)
+
+
+def _catalogue_name(line: OfferLine, part: Part) -> str:
+    """Return the name of a line's part; empty if the line has another text."""
+    # A revision that an earlier release sent still says that its server comes without processors.
+    names = (listed_part_name(part, with_vendor=True), part.full_name)
+    return next((name for name in names if line.text == _with_spare_mark(line, Text("{name:part}", name=name))), "")
 
 
 def _with_spare_mark(line: OfferLine, name: Text) -> Text:

@@ -36,7 +36,7 @@ def introduction_basis(offer: Offer, text: str) -> dict[str, str]:
         "node": _node_values(facts),
         "site": _site_values(facts),
         "existing": _existing_values(offer, facts),
-        "models": (model.name for model in offer.node_models),
+        "models": _model_values(offer),
     }
     digests = {subject: digest_of([str(value) for value in found]) for subject, found in values.items()}
     return {FORMAT_KEY: "2", **plain_basis(offer, facts, text), **digests}
@@ -60,6 +60,14 @@ def _solution_values(offer: Offer, facts: DealFacts) -> Iterator[object]:
     contract_end = project.offer.costs.contract_until
     if contract_end is not None and contract_end >= offer.date:
         yield _month(contract_end)
+
+
+def _model_values(offer: Offer) -> Iterator[object]:
+    """Yield the first clause of each model's name. Unlike the short name, it is the same in every release."""
+    parts = offer.design.configuration.parts()
+    for model in offer.node_models:
+        name = parts[model.part].full_name.partition(", ")[0]
+        yield name.removesuffix(" class") if model.allows_equal else name
 
 
 def _guest_values(offer: Offer, facts: DealFacts) -> Iterator[object]:

@@ -159,7 +159,11 @@ def _describe_validity(offer: Offer) -> str:
     limit = offer.validity_limited_by
     for line in offer.lines:
         if limit is not None and limit in (line.part, line.key):
-            return tr("valid until {day}, when the price of {part} expires", day=offer.valid_until, part=line.text)
+            return tr(
+                "valid until {day}, when the price of {part} expires",
+                day=offer.valid_until,
+                part=line.article.shorten(line.text),
+            )
     if offer.draft and offer.mode != "tender":
         return tr("valid {n:day|days}", n=(offer.valid_until - offer.date).days)
     return tr("valid until {day}", day=offer.valid_until)

@@ -17,7 +17,7 @@ from wizard.choices.configurator.hardware_edits import (
     parts_marked_owned,
 )
 from wizard.choices.configurator.optional_items import without_optional_item
-from wizard.model.labels.names import POSITION_KIND_LABELS
+from wizard.model.labels.names import POSITION_KIND_LABELS, short_part_name
 from wizard.model.parts.article import ACCESSORIES
 from wizard.model.sales.offer import OfferLine
 from wizard.model.values.text import Text
@@ -168,7 +168,7 @@ class EditItemMenu(QMenu):
                 is_hardware
             )
         for part in parts_marked_owned(self._session.project):
-            text = tr("Buy after all: {name:part}", name=part.full_name).replace("&", "&&")
+            text = tr("Buy after all: {name:part}", name=short_part_name(part, with_vendor=True)).replace("&", "&&")
             self.addAction(text, partial(self._buy_again, part.id))
 
     def _add_spare(self, line: OfferLine) -> None:

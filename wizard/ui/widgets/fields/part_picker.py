@@ -12,6 +12,7 @@ from PySide6.QtGui import QKeyEvent, QPainter
 from PySide6.QtWidgets import QAbstractItemView, QFrame, QVBoxLayout, QWidget
 
 from wizard.documents.wording.formatting import Formatter
+from wizard.model.labels.names import listed_part_name, short_part_name
 from wizard.model.parts.catalogue import Part, Platform
 from wizard.model.values.text import Text
 from wizard.ui import theme
@@ -188,7 +189,7 @@ class PartPicker(QFrame):
         load_title, load_width = _LOAD_COLUMNS[self._kind]
         change_title = Text("Change, {currency}", currency=self._formatter.currency)
         return (
-            RecordColumn[Part](Text("Part"), _part_name),
+            RecordColumn[Part](Text("Part"), _part_name, format_tooltip=_full_part_name),
             *specs,
             RecordColumn[Part](load_title, lambda part: self._cells_of(part).utilisation, load_width, numeric=True),
             RecordColumn[Part](change_title, lambda part: self._cells_of(part).change, _CHANGE_WIDTH, numeric=True),
@@ -247,7 +248,7 @@ class PartPicker(QFrame):
     def _searchable_text(self, part: Part) -> str:
         columns = self.model.columns[1:_LOAD_COLUMN]
         specs = (f"{column.format_cell(part)} {localise(column.title)}" for column in columns)
-        return " ".join((_part_name(part), part.vendor, part.name, *specs)).casefold()
+        return " ".join((_full_part_name(part), part.vendor, part.name, *specs)).casefold()
 
     def _show_status(self) -> None:
         part = self.model.record(self.view.currentIndex().row())
@@ -286,7 +287,11 @@ class PartPicker(QFrame):
 
 
 def _part_name(part: Part) -> str:
-    return i18n.current_language().translate(part.full_name)
+    return i18n.current_language().translate(short_part_name(part, with_vendor=True))
+
+
+def _full_part_name(part: Part) -> str:
+    return i18n.current_language().translate(listed_part_name(part, with_vendor=True))
 
 
 def _format_bay_count(part: Platform, formatter: Formatter) -> str:
