@@ -105,7 +105,7 @@ def unpack_rows(text: str) -> UnpackedRows | None:
         columns = content["columns"]
         searched = [*content["searched"], *product_group_columns(content["headings"][: len(columns)])]
         searched_columns = [column_texts(columns[column]) for column in searched]
-        searched_texts = ["\n".join(texts).casefold() for texts in zip(*searched_columns, strict=True)]
+        searched_texts = list(map(str.casefold, map("\n".join, zip(*searched_columns, strict=True))))
         style = _STYLE.validate_python(content["style"])
         return UnpackedRows(
             tuple(content["headings"]), frozenset(content["tiers"]), columns, content["sections"], style, searched_texts
