@@ -57,7 +57,8 @@ def part_words(
     if line.priced and _purpose_matters(line, part, [parts.get(other.part) for other in neighbours]):
         purpose = truncate_line(formatter.render(_own_purpose(line)), MAX_SENTENCE_LENGTH)
     name = "" if part is None else _catalogue_name(line, part)
-    kind = None if part is None else describe_part_kind(part, "" if line.article.short_name else name)
+    own_name = "" if line.article.short_name else name
+    kind = None if part is None else describe_part_kind(part, own_name)
     if kind is None or not name:
         return PartWords(truncate_line(formatter.render(line.text), MAX_SENTENCE_LENGTH), "", purpose)
     model = Text("{name:part}", name=line.article.short_name or name)
