@@ -15,6 +15,7 @@ from dataclasses import dataclass
 from decimal import Decimal
 from functools import lru_cache
 from itertools import zip_longest
+from operator import add
 from typing import Final, Literal
 
 from pydantic import TypeAdapter
@@ -103,9 +104,13 @@ def unpack_rows(text: str) -> UnpackedRows | None:
     try:
         content = json.loads(zlib.decompress(base64.b64decode(text)))
         columns = content["columns"]
-        searched = [*content["searched"], *product_group_columns(content["headings"][: len(columns)])]
-        searched_columns = [column_texts(columns[column]) for column in searched]
-        searched_texts = list(map(str.casefold, map("\n".join, zip(*searched_columns, strict=True))))
+        searched_columns = [column_texts(columns[column]) for column in content["searched"]]
+        texts = map(str.casefold, map("\n".join, zip(*searched_columns, strict=True)))
+        for column in product_group_columns(content["headings"][: len(columns)]):
+            # A list has few groups, so each is converted only once.
+            lines = {group: f"\n{group}".casefold() for group in set(columns[column])}
+            texts = map(add, texts, map(lines.__getitem__, columns[column]), strict=True)
+        searched_texts = list(texts)
         style = _STYLE.validate_python(content["style"])
         return UnpackedRows(
             tuple(content["headings"]), frozenset(content["tiers"]), columns, content["sections"], style, searched_texts
