@@ -86,11 +86,11 @@ def test_a_list_without_parts_changes_neither_parts_nor_fingerprint(catalogue):
     assert fingerprint(EMPTY, catalogue, bundled_rulebook()) == fingerprint(EMPTY, bundled, bundled_rulebook())
 
 
-def test_the_next_list_replaces_the_rows_of_its_supplier_only(catalogue, tmp_path):
+def test_the_next_list_replaces_only_its_own_rows(catalogue, tmp_path):
     other = write_list(tmp_path, ["X-1,FortiGate 40F,300"], "Part,Description,Cost", "other.csv")
     catalogue = catalogue_with(other, catalogue)
     catalogue = catalogue_with(write_list(tmp_path, [ARTICLES[0].replace("2140", "2200")]), catalogue)
-    assert [hit.cost for hit in hits_of(catalogue, "fortigate")] == [2200, 300]
+    assert [hit.cost for hit in hits_of(catalogue, "fortigate")] == [2200, 1490, 1590, 300]
 
 
 def test_rows_that_the_import_does_not_parse_are_found_too(tmp_path, monkeypatch):

@@ -44,7 +44,9 @@ def valid_ean(number):
 
 def import_rows(tmp_path, rows, catalogue=CATALOGUE, **mapping_fields):
     (tmp_path / "list.csv").write_text(LIST_HEADER + rows, encoding="utf-8")
-    return import_price_list(tmp_path / "list.csv", catalogue, DAY, mapping=PriceMapping(**mapping_fields))[:2]
+    return import_price_list(
+        tmp_path / "list.csv", catalogue, DAY, mapping=PriceMapping(supplier="list", **mapping_fields)
+    )[:2]
 
 
 @pytest.mark.slow

@@ -103,8 +103,10 @@ def test_a_workbook_with_typed_cells_and_a_markup(tmp_path):
     assert (price.purchase_net, price.net, price.valid_until) == (D("100.10"), D("112.61"), date(2026, 12, 24))
     assert catalogue.parts["am5-1u"].price.valid_until == date(2026, 12, 22), "30 days if not in the list"
     assert report.taken == 2
-    reimported, _, _ = import_price_list(path, CATALOGUE, DAY, (mapping,))
-    assert reimported == catalogue, "the second list of this supplier needs no words"
+    reimported, _, _ = import_price_list(path, catalogue, DAY)
+    assert (reimported.parts, len(reimported.price_lists)) == (catalogue.parts, 1), (
+        "the second list of this supplier needs no words"
+    )
 
 
 def test_the_mapping_is_kept_in_the_settings(german, monkeypatch, tmp_path):
@@ -324,7 +326,7 @@ def test_report_states_the_outcome_of_each_row(tmp_path):
     assert (report.rows, report.taken, report.changed) == (6, 3, 2)
 
 
-def test_prices_of_all_sheets_with_the_same_headings_are_read(tmp_path):
+def test_prices_of_all_sheets_are_read(tmp_path):
     path = tmp_path / "list.xlsx"
     with xlsxwriter.Workbook(path) as book:
         for name, rows in {
@@ -337,8 +339,12 @@ def test_prices_of_all_sheets_with_the_same_headings_are_read(tmp_path):
             for number, row in enumerate(rows):
                 sheet.write_row(number, 0, row)
     prices = read_price_list(path)
-    assert [(row.part, row.purchase_net) for row in prices.rows] == [("am5-1u", D(2000)), ("epyc-4245p", D(230))]
-    assert any("different headings are skipped: Fees" in str(note) for note in prices.notes)
+    assert [(row.part, row.purchase_net) for row in prices.rows] == [
+        ("am5-1u", D(2000)),
+        ("epyc-4245p", D(230)),
+        ("fee", None),
+    ]
+    assert (prices.rows[-1].list_net, prices.left_out_sheets) == (1, ())
 
 
 def test_price_with_an_unreadable_price_unit_is_rejected(tmp_path):

@@ -26,7 +26,9 @@ ALL_LABELLED = LABELLED + labelled_rows("option-descriptions.tsv")
 def import_rows(tmp_path, *rows, accept=False, catalogue=None, **mapping):
     path = tmp_path / "list.csv"
     path.write_text("\n".join(["MPN;Description;VK;Status", *rows]), encoding="utf-8")
-    return import_price_list(path, catalogue or bundled_catalogue(), DAY, (), PriceMapping(**mapping), accept=accept)
+    return import_price_list(
+        path, catalogue or bundled_catalogue(), DAY, (), PriceMapping(supplier="list", **mapping), accept=accept
+    )
 
 
 def outcomes(report):

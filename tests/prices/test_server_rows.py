@@ -29,7 +29,9 @@ def printed(report):
 
 def load_row(tmp_path, text, price, catalogue=None, **mapping):
     path = write_rows(tmp_path / "list.csv", [Row("", text, price, "", {})])
-    return import_price_list(path, catalogue or bundled_catalogue(), DAY, (), PriceMapping(**mapping), accept=True)
+    return import_price_list(
+        path, catalogue or bundled_catalogue(), DAY, (), PriceMapping(supplier="list", **mapping), accept=True
+    )
 
 
 def test_the_next_import_corrects_misread_servers_and_says_so():
@@ -37,7 +39,7 @@ def test_the_next_import_corrects_misread_servers_and_says_so():
     before = by_number(stored)
     assert (before["S-ROLE"].roles, before["S-RAILS"].kind) == (("backup",), "rails")
     assert "nvme" in before["S-BAYS"].bays[0].interfaces
-    corrected, report, _ = import_price_list(FOLDER / "list.csv", stored, DAY)
+    corrected, report, _ = import_price_list(FOLDER / "list.csv", stored, DAY, mapping=PriceMapping(supplier="list"))
     after = by_number(corrected)
     assert after["S-ROLE"].roles == ("compute", "backup")
     assert after["S-RAILS"].bay_count == 8
@@ -47,13 +49,15 @@ def test_the_next_import_corrects_misread_servers_and_says_so():
     kinds = {problem.part: problem.kind for problem in report.problems}
     assert kinds == {**dict.fromkeys(("S-ROLE", "S-RAILS", "S-BAYS"), "corrected"), "S-EDITED": "contradiction"}
     assert "corrected from “Backup server, 16 NVMe bays” to “Node or backup server, 16 NVMe bays”" in printed(report)
-    again, report, _ = import_price_list(FOLDER / "list.csv", corrected, DAY)
+    again, report, _ = import_price_list(FOLDER / "list.csv", corrected, DAY, mapping=PriceMapping(supplier="list"))
     assert by_number(again) == after
     assert "corrected" not in printed(report)
 
 
 def test_what_the_seller_sets_stays_even_if_it_is_the_value_of_the_example(tmp_path):
-    catalogue = import_price_list(FOLDER / "list.csv", read_catalogue(FOLDER / "catalogue.json"), DAY).catalogue
+    catalogue = import_price_list(
+        FOLDER / "list.csv", read_catalogue(FOLDER / "catalogue.json"), DAY, mapping=PriceMapping(supplier="list")
+    ).catalogue
     example_bays = tuple(map(dict, bundled_catalogue().parts["sr645-v3"].bays))
     edits = {"S-ROLE": {"roles": ("backup",)}, "S-BAYS": {"bays": example_bays}}
     for number, values in edits.items():
@@ -61,7 +65,9 @@ def test_what_the_seller_sets_stays_even_if_it_is_the_value_of_the_example(tmp_p
         catalogue = change_part(catalogue, part.id, sketch_of(part, "platforms").with_values(values), DAY, ENGLISH)
     catalogue = edit_part(catalogue, by_number(catalogue)["S-RAILS"].id, "includes", (), DAY, ENGLISH)
     write_catalogue(catalogue, tmp_path / "own.json")
-    again = import_price_list(FOLDER / "list.csv", read_catalogue(tmp_path / "own.json"), DAY).catalogue
+    again = import_price_list(
+        FOLDER / "list.csv", read_catalogue(tmp_path / "own.json"), DAY, mapping=PriceMapping(supplier="list")
+    ).catalogue
     assert by_number(again) == by_number(catalogue)
 
 

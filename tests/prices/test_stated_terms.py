@@ -100,12 +100,12 @@ def test_the_sheets_that_are_read_together_must_agree(tmp_path):
 
 
 def test_a_remembered_currency_does_not_win_over_a_new_title(tmp_path):
-    saved = [imported(write_list(tmp_path, "Prices in USD")).mapping]
-    assert imported(write_list(tmp_path), saved).catalogue.currency == "USD"
+    catalogue = imported(write_list(tmp_path, "Prices in USD")).catalogue
+    assert import_price_list(write_list(tmp_path), catalogue, DAY).mapping.currency == "USD"
     path = write_list(tmp_path, "Prices in GBP")
-    with pytest.raises(FileFault, match=r"USD according to the last file.*--currency"):
-        imported(path, saved)
-    assert imported(path, saved, currency="GBP").mapping.currency == "GBP"
+    with pytest.raises(FileFault, match=r"USD according to this supplier’s last list.*--currency"):
+        import_price_list(path, catalogue, DAY)
+    assert import_price_list(path, catalogue, DAY, mapping=PriceMapping(currency="GBP")).mapping.currency == "GBP"
 
 
 def test_the_currency_in_the_rows_wins_with_a_note(tmp_path):
@@ -186,10 +186,10 @@ def test_the_terminal_names_each_doubt_and_its_flag(tmp_path, capsys):
 
 
 @pytest.mark.slow
-def test_a_quote_takes_its_currency_from_the_number_format_unless_another_is_remembered(tmp_path):
+def test_a_quote_takes_its_currency_from_the_number_format_and_not_from_equal_headings(tmp_path):
     path = write_formatted(tmp_path, [[("Description", "Qty", "Unit price"), ("Setup", 2, 1000)]], POUNDS)
     (quote,) = read_quote(path)
     assert (quote.currency, quote.doubts) == ("GBP", ())
     saved = open_quote(path).proposed.model_copy(update={"currency": "USD"})
     (quote,) = read_quote_table(open_quote(path, [saved]))
-    assert (quote.currency, [doubt.term for doubt in quote.doubts]) == (None, ["currency"])
+    assert (quote.currency, quote.doubts) == ("GBP", ())

@@ -100,7 +100,7 @@ def test_the_terminal_prints_assumed_terms_and_warns_of_what_it_did_not_understa
     path = write_list(tmp_path, "Example Trading\nWe invoice in yen", footer="Offer ends at Easter")
     assert main(["prices", str(path), "--out", str(tmp_path / "catalogue.json"), "--on", DAY.isoformat()]) == 0
     printed = capsys.readouterr()
-    currency, tax, last_day, *words = printed.out.splitlines()[1:8]
+    currency, tax, last_day, *words = printed.out.splitlines()[2:9]
     assert (currency, tax) == ("Currency: EUR, assumed", "Tax in the prices: none (net prices), assumed")
     assert last_day.endswith("30 days, assumed")
     assert words[1:] == ["  “Offer ends at Easter”", "  “We invoice in yen”", "  “Example Trading”"]

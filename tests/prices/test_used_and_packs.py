@@ -24,7 +24,7 @@ from wizard.prices.reading.price_list import open_price_list
 MODULE = "64 GB DDR5-5600 ECC RDIMM"
 DRIVE = "Samsung PM893 1.92TB SATA SSD"
 HEADER = ["MPN", "Description", "Purchase price"]
-MARKUP = PriceMapping(markup_percent=Decimal(15))
+MARKUP = PriceMapping(supplier="list", markup_percent=Decimal(15))
 
 
 @pytest.fixture

@@ -82,7 +82,12 @@ def test_an_assignment_against_the_reader_holds_for_the_next_list(tmp_path):
     module = bundled_catalogue().parts["ram-rdimm-32"]
     catalogue, report = decide(tmp_path, text, 700, lambda mapping, row: with_row_assigned(mapping, row, module))
     assert (report.taken, report.problems) == (1, ())
-    later = import_price_list(write_own_parts(tmp_path / "later.csv", [("Z-1", text, 710)]), catalogue, DAY)
+    later = import_price_list(
+        write_own_parts(tmp_path / "later.csv", [("Z-1", text, 710)]),
+        catalogue,
+        DAY,
+        mapping=PriceMapping(supplier="list"),
+    )
     assert later.catalogue.parts[later.report.prices[0].id].price.purchase_net == 710
 
 
@@ -107,7 +112,7 @@ def test_a_part_that_has_left_a_complete_list_is_not_proposed_until_it_is_back(t
 
     def imported(catalogue, rows, **mapping):
         path = write_own_parts(tmp_path / "list.csv", rows)
-        return import_price_list(path, catalogue, DAY, (), PriceMapping(**mapping), accept=True)
+        return import_price_list(path, catalogue, DAY, (), PriceMapping(supplier="list", **mapping), accept=True)
 
     def on_sale(result):
         return {part.number for part in result.catalogue.on_sale.parts.values()} & {"N-1", "K-1"}

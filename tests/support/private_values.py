@@ -168,7 +168,7 @@ def marked_sizer():
     with TemporaryDirectory() as folder:
         rows = [f"A-1;{UNOFFERED};{COST}", f"A-2;Rack;{COST}"]
         path = write_list(Path(folder), rows, "Part;Description;Cost", "MarkedSupplier.csv")
-        catalogue = catalogue_with(path, catalogue, PriceMapping(markup_percent=MARGIN))
+        catalogue = catalogue_with(path, catalogue, PriceMapping(supplier="MarkedSupplier", markup_percent=MARGIN))
     article = SavedArticle(item={"id": "article-1", "text": UNOFFERED, "purchase_net": str(COST)}, currency="EUR")
     return Sizer(with_articles(catalogue, [article]), bundled_rulebook())
 

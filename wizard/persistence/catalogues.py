@@ -21,6 +21,7 @@ from wizard.model.values.faults import FileFault
 from wizard.model.values.money import to_cents
 from wizard.model.values.text import Text
 from wizard.paths import check_path
+from wizard.persistence.earlier_suppliers import with_named_suppliers
 from wizard.persistence.faults import describe_validation_errors, truncate_faults, with_location
 from wizard.persistence.files import DocumentType, read_bytes, read_document, write_file
 from wizard.persistence.server_corrections import bundled_corrections, with_corrections
@@ -43,7 +44,7 @@ def read_catalogue(path: Path) -> Catalogue:
     catalogue = read_document(path, _CATALOGUE)
     if faults := [*_check_consistency(catalogue), *_check_articles(catalogue)]:
         raise FileFault(path, truncate_faults(faults))
-    return catalogue
+    return with_named_suppliers(catalogue)
 
 
 @cache
@@ -56,8 +57,7 @@ def catalogue_of(own: Path | None) -> Catalogue:
     """Return the user's own catalogue, or the bundled one if there is none."""
     if own is None:
         return bundled_catalogue()
-    corrected = with_corrections(read_catalogue(own), bundled_catalogue(), bundled_corrections())
-    catalogue = _with_listed_parts(corrected)
+    catalogue = with_corrections(read_catalogue(own), bundled_catalogue(), bundled_corrections())
     return catalogue if catalogue.price_levels else with_price_levels(catalogue)
 
 
@@ -90,15 +90,6 @@ def read_catalogue_for_editing(own: Path | None) -> tuple[Catalogue, StoredVersi
     # The version comes first, so that a save by someone else in between is detected as a conflict later.
     origin = StoredVersion(own, content_version(read_bytes(own)))
     return catalogue_of(own), origin
-
-
-def _with_listed_parts(catalogue: Catalogue) -> Catalogue:
-    """Add the parts that each list has priced. Release 0.4.0 recorded only those with an alias."""
-    mappings = []
-    for mapping in catalogue.price_lists:
-        listed = tuple(dict.fromkeys((*mapping.listed, *mapping.aliases.values())))
-        mappings.append(mapping.model_copy(update={"listed": listed}))
-    return catalogue.model_copy(update={"price_lists": mappings})
 
 
 def write_catalogue(catalogue: Catalogue, path: Path, instead_of: str | None = None) -> str:

@@ -150,7 +150,9 @@ def describe_term(term: TermInUse) -> Text:
     """Return a term for the line of terms, which says so if it is assumed."""
     text = Text("{label}: {text}", label=TERM_LABELS[term.term], text=term.value)
     if term.value is _NET:
-        text = Text("Net prices")
+        text = Text("net")
+    elif term.term == "valid_until" and term.certainty != "unclear":
+        text = Text("valid until {day}", day=term.value)
     elif term.term == "currency" and term.certainty != "unclear":
         text = term.value
     if term.certainty == "assumed":

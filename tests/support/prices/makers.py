@@ -95,7 +95,7 @@ def import_rows(rows, catalogue=None, **mapping):
     """Import rows with a markup of 25 % and accept the proposals."""
     with TemporaryDirectory() as folder:
         path = write_list(Path(folder) / "list.csv", rows)
-        chosen = PriceMapping(markup_percent=25, **mapping)
+        chosen = PriceMapping(supplier="list", markup_percent=25, **mapping)
         return import_price_list(path, catalogue or bundled_catalogue(), DAY, mapping=chosen, accept=True)
 
 

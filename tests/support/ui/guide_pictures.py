@@ -200,7 +200,7 @@ def _price_list_pictures(window: MainWindow) -> Iterator[GuidePicture]:
     tool.resize(_TOOL_WIDTH, 660)
     tool.handle_files([sample_files()["sample-prices.csv"]])
     wait_for_tool(tool)
-    yield GuidePicture("price-list", tool.price_list.report, 420)
+    yield GuidePicture("price-list", tool)
     tool.done(0)
 
 

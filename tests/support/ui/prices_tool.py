@@ -64,3 +64,14 @@ def move_to_index(combo: ComboBox, index: int) -> None:
     for _ in range(abs(steps)):
         QTest.keyClick(combo, Qt.Key.Key_Down if steps > 0 else Qt.Key.Key_Up)
     QApplication.processEvents()
+
+
+def show_all_rows(person: Person, tool: PricesTool) -> None:
+    person.click(tool.price_list.rows_button)
+    person.settle(tool)
+
+
+def open_columns(person: Person, tool: PricesTool) -> None:
+    form = tool.price_list.form
+    person.click(form.terms_card.change_button)
+    person.click(form.columns.section.button)

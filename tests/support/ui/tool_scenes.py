@@ -72,6 +72,7 @@ def _prices_states(window: MainWindow) -> Iterator[tuple[str, ToolDialog]]:
         tool.handle_files([path])
         wait_for_tool(tool)
         yield "price-list", tool
+        tool.price_list.rows_button.click()
         tool.price_list.report.table.selectRow(2)
         tool.price_list.verticalScrollBar().setValue(tool.price_list.verticalScrollBar().maximum())
         wait_for_tool(tool)

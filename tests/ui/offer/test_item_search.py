@@ -84,7 +84,7 @@ def test_a_list_without_parts_can_be_used(open_window, tmp_path):
     tool = open_prices_tool(person)
     person.click(person.found(QPushButton, "choose-list"))
     person.settle(tool)
-    assert "5 kept for the search" in person.words(tool)
+    assert "5 articles can be searched" in person.words(tool)
     person.click(tool.price_list.use_button)
     person.settle(tool)
     (mapping,) = CatalogueService().read_active()[0].price_lists

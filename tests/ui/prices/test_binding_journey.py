@@ -18,7 +18,7 @@ from tests.support.prices.partner_files import OWN_PARTS, SLOTS, partner_project
 from tests.support.ui.at_offer import open_actions, open_documents
 from tests.support.ui.fakes import Answers
 from tests.support.ui.offer_page import items_tab, show_offer_page
-from tests.support.ui.prices_tool import choose_by_data, open_prices_tool, report_rows
+from tests.support.ui.prices_tool import choose_by_data, open_prices_tool, report_rows, show_all_rows
 from tests.support.ui.waiting import wait_while
 from wizard.app import build_services
 from wizard.flow.sizing import own_sizer
@@ -28,7 +28,6 @@ from wizard.model.values.faults import InputFault
 from wizard.model.values.text import ENGLISH, Text
 from wizard.offer.items.position_edits import add_position, change_terms
 from wizard.persistence.projects import read_project
-from wizard.persistence.settings import read_settings
 from wizard.ui.files.dialogs import UnsavedChoice
 from wizard.ui.state.step_status import first_blocked_step
 from wizard.ui.text.parsers import MoneyCodec
@@ -148,7 +147,7 @@ def test_own_barebones_are_sent_in_at_most_30_inputs(person, tmp_path):
     user.type("map-markup_percent", "18")
     data = person.window.tools.current.price_list.report.data
     for number, slots in SLOTS.items():
-        user.click("show-questions")
+        user.click(f"decide-{number}")
         assert data.form.accessibleName().startswith(number)
         for name, count in slots.items():
             user.inputs += 2
@@ -209,7 +208,7 @@ def test_a_list_of_three_makers_is_sent_in_22_inputs_and_six_for_a_rate(person, 
 
 def test_the_rate_is_asked_for_where_the_result_would_be_and_a_new_budget_is_in_dollars(person, tmp_path):
     tool = open_list(person, write_list(tmp_path / "list.csv", mixed_rows(), "USD"))
-    assert "makes USD the currency of the catalogue" in tool.price_list.report.remarks.text()
+    assert "makes USD the currency of the catalogue" in tool.price_list.remarks.text()
     person.click(tool.price_list.use_button)
     person.settle(tool)
     person.click(tool.close_button)
@@ -257,6 +256,7 @@ def open_list(person, path):
     tool = open_prices_tool(person)
     tool.handle_files([path])
     person.settle(tool)
+    show_all_rows(person, tool)
     return tool
 
 
@@ -269,7 +269,7 @@ def select_row(tool, number):
 def test_only_ticked_rows_are_imported(person, tmp_path):
     tool = open_list(person, write_distributor_list(tmp_path / "list.csv"))
     assert {outcome for _, outcome in report_rows(tool)} == {"Proposed", "Unknown part"}
-    assert "19 of 49 rows will be used · 30 rows match no part" in tool.price_list.report.summary.text()
+    assert tool.price_list.headline.text() == "19 of 49 prices were recognised"
     table = select_row(tool, part_number("9454P"))
     assert [table.currentIndex().siblingAtColumn(n).data() for n in (2, 3)] == ["AMD EPYC 9454P 48C tray", "3,107.29"]
     box = table.visualRect(table.currentIndex().siblingAtColumn(0))
@@ -284,7 +284,7 @@ def test_only_ticked_rows_are_imported(person, tmp_path):
     parts = own_sizer().catalogue.parts
     assert parts["epyc-9454p"].price.indicative
     assert (parts["ram-rdimm-64"].number, parts["ram-rdimm-64"].price.net) == (part_number("Modul"), Decimal("1970.51"))
-    (mapping,) = read_settings().price_lists
+    (mapping,) = own_sizer().catalogue.price_lists
     assert len(mapping.aliases) + len(mapping.accepted) == 17
 
 

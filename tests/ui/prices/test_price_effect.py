@@ -1,4 +1,4 @@
-"""The footer states what new prices will do to the open offer, and the click does just that."""
+"""The dialog states what new prices will do to the open offer, and the click does just that."""
 
 import random
 import re
@@ -53,7 +53,7 @@ def load_list(person, folder, rows, heading="SKU;Selling price"):
 
 def statement(label):
     assert wait_while(lambda: label.is_pending)
-    return label.text()
+    return label.accessibleDescription() or label.text()
 
 
 def use_prices(person, tool):
@@ -99,9 +99,9 @@ def test_the_click_accepts_other_hardware_and_undo_asks_about_it(seller, tmp_pat
     tool = load_dearer_parts(seller, tmp_path)
     text = statement(tool.price_list.effect)
     assert text.endswith("with other hardware")
+    seller.click(tool.price_list.rows_button)
     seller.click(tool.price_list.changes_button)
     assert tool.price_list.changes_label.isVisible()
-    assert tool.price_list.effect.property("level") == "warning"
     use_prices(seller, tool)
     assert is_total(seller, text)
     assert seller.session.memory.question is None
@@ -114,7 +114,7 @@ def test_a_click_before_the_statement_accepts_no_hardware(seller, tmp_path):
     tool = load_dearer_parts(seller, tmp_path)
     statement(tool.price_list.effect)
     tool.price_list.report.table.records.reset_checks(check_best=True)
-    assert tool.price_list.effect.text() == "Calculating …"
+    assert tool.price_list.effect.after.text() == "…"
     tool.price_list.use_button.click()
     seller.settle(tool)
     seller.wait()
@@ -123,10 +123,10 @@ def test_a_click_before_the_statement_accepts_no_hardware(seller, tmp_path):
 
 def test_a_missing_markup_is_named_even_without_an_offer(seller, tmp_path):
     page = load_list(seller, tmp_path, ["epyc-4245p;250"], "SKU;Purchase price").price_list
-    assert statement(page.effect).startswith("Without a markup")
+    assert page.form.markup_hint.text() == "A customer offer needs a markup"
     QTest.keyClicks(page.form.markup.control, "15")
     assert wait_while(lambda: page.waiting)
-    assert statement(page.effect) == ""
+    assert not page.form.markup_hint.isVisible()
 
 
 def test_a_margin_in_the_offer_replaces_the_markup(seller, tmp_path):

@@ -24,9 +24,11 @@ from tests.support.ui.prices_tool import (
     choose_by_data,
     edit_part_cell,
     move_to_index,
+    open_columns,
     open_prices_tool,
     part_cell_text,
     report_rows,
+    show_all_rows,
 )
 from wizard import app
 from wizard.flow.steps import StepId
@@ -95,7 +97,8 @@ def test_a_price_list_is_previewed_before_anything_is_saved(open_window: OpenWin
     tool = open_prices_tool(person)
     person.click(person.found(QPushButton, "choose-list"))
     person.settle(tool)
-    person.click(person.found(QPushButton, "list-columns"))
+    show_all_rows(person, tool)
+    open_columns(person, tool)
     assert person.found(ComboBox, "meaning-Artikelnummer").currentText() == "Part number"
     assert f"its heading. {PART_ID}, 4711" in person.found(ComboBox, "meaning-Artikelnummer").accessibleDescription()
     assert report_rows(tool) == [
@@ -106,7 +109,7 @@ def test_a_price_list_is_previewed_before_anything_is_saved(open_window: OpenWin
         ("ssd-sata-ri-0.96tb", "Unreadable"),
         ("4711", "Unknown part"),
     ]
-    assert tool.price_list.report.summary.text().startswith("1 of 6 rows will be used · 1 price changes")
+    assert tool.price_list.headline.text() == "1 of 6 prices was recognised"
     choose_by_data(tool.price_list.report.kind_combo, "unknown-part")
     assert report_rows(tool) == [("4711", "Unknown part")]
     choose_by_data(tool.price_list.report.kind_combo, "")
@@ -161,7 +164,8 @@ def test_column_mapping_aliases_and_markup_are_saved_and_reused(open_window: Ope
     tool.handle_files([listing])
     person.settle(tool)
     form = tool.price_list.form
-    person.click(person.found(QPushButton, "list-columns"))
+    show_all_rows(person, tool)
+    open_columns(person, tool)
     map_column(person, "Listenpreis", "Ignored")
     person.settle(tool)
     assert (PART_ID, "Price missing") in report_rows(tool), "without the column of the list price there is no price"
@@ -185,12 +189,13 @@ def test_column_mapping_aliases_and_markup_are_saved_and_reused(open_window: Ope
     catalogue = read_catalogue(CatalogueService().default_path)
     price = catalogue.parts["ram-udimm-48"].price
     assert (price.list_net, price.purchase_net, price.net) == (Decimal("1000.00"), Decimal("850.00"), Decimal("956.25"))
-    (mapping,) = read_settings().price_lists
+    (mapping,) = catalogue.price_lists
     assert mapping.aliases == {"4711": "ram-udimm-48"}
     assert mapping.markup_percent == Decimal("12.5")
     tool.handle_files([listing])
     person.settle(tool)
     assert ("4711", "Conflict") in report_rows(tool), "the second list of this supplier needs no words"
+    open_columns(person, tool)
     assert "same as last time" in person.found(ComboBox, "meaning-Listenpreis").accessibleDescription()
 
 
@@ -336,7 +341,8 @@ def test_very_long_names_do_not_widen_the_tool(open_window: OpenWindow, tmp_path
     tool.handle_files([path])
     person.settle(tool)
     assert report_rows(tool) == []
-    assert "399 rows match no part" in tool.price_list.report.summary.text()
+    assert "399 rows match no part" in tool.price_list.other_rows.text()
+    show_all_rows(person, tool)
     choose_by_data(tool.price_list.report.kind_combo, "unknown-part")
     assert len(report_rows(tool)) == 399
     assert tool.width() <= person.window.width()
@@ -554,3 +560,29 @@ def test_the_window_names_the_estimate_that_remains_after_an_import(open_window:
     person.wait()
     note = "Up to 600.00 EUR per server is still estimated for rails and warranty (1 server model)."
     person.qtbot.waitUntil(lambda: note in person.words(person.window))
+
+
+@pytest.mark.slow
+def test_the_dialog_asks_whose_list_it_is_and_an_answered_row_stays(open_window: OpenWindow, tmp_path: Path) -> None:
+    path = tmp_path / "north.csv"
+    path.write_text(f"SKU;Netto\n{PART_ID};200\nepyc-8224p;600\n", encoding="utf-8")
+    person = open_window()
+    tool = open_prices_tool(person)
+    tool.handle_files([path])
+    person.settle(tool)
+    page = tool.price_list
+    person.write("18")
+    person.settle(tool)
+    person.click(page.use_button)
+    person.settle(tool)
+    path.write_text(f"SKU;Netto\n{PART_ID};210\nepyc-8224p;6\n", encoding="utf-8")
+    tool.handle_files([path])
+    person.settle(tool)
+    assert (page.use_button.isEnabled(), page.form.mapping.markup_percent) == (False, None)
+    choose_by_data(page.form.supplier.combo, "north")
+    person.settle(tool)
+    assert (page.use_button.isEnabled(), page.form.mapping.markup_percent) == (True, 18)
+    (row,) = page.decisions.rows
+    person.click(row.button)
+    assert page.decisions.rows == [row]
+    assert page.headline.text() == "2 of 2 prices were recognised"

@@ -25,7 +25,7 @@ def test_a_quote_shows_a_line_that_was_not_understood_and_takes_the_correction(p
     tool = open_file(person, path)
     card = tool.terms_card
     assert card.words.toPlainText() == "“Tax is on us”"
-    assert card.values["tax_percent"].text() == "Net prices (assumed)"
+    assert card.values["tax_percent"].text() == "net (assumed)"
     assert card.values["tax_percent"].property("level") == "warning"
     assert card.warning.isVisible()
     card.change_button.click()

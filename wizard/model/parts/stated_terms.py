@@ -126,6 +126,11 @@ def in_text(line: str) -> Text:
     return Text("the text “{line}”", line=_excerpt(line))
 
 
+def on_sheet(place: Text, sheet: str) -> Text:
+    """Add the sheet to the place of a statement."""
+    return Text("{place} on the sheet “{sheet}”", place=place, sheet=sheet)
+
+
 def _excerpt(text: str) -> str:
     text = " ".join(text.split()).removesuffix(".")
     return text if len(text) <= _MAX_EXCERPT_LENGTH else f"{text[:_MAX_EXCERPT_LENGTH]} …"

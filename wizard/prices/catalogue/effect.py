@@ -16,6 +16,8 @@ from wizard.model.inputs.shown_design import ProjectFile, ShownDesign
 from wizard.model.labels.names import join_texts
 from wizard.model.parts.catalogue import Catalogue
 from wizard.model.results.assessment import Assessment
+from wizard.model.results.design import Design
+from wizard.model.results.design_names import design_headline
 from wizard.model.values.exchange import MissingRateFault
 from wizard.model.values.text import Text
 from wizard.offer.currency import entered_currency, with_entered_currency
@@ -43,11 +45,14 @@ class PriceEffect:
     """Set if the text announces other hardware."""
     changes: Text | None = None
     """How that hardware differs."""
+    total_before: Text | None = None
+    total_after: Text | None = None
+    design: Text | None = None
+    """The design at the new prices, for a view that shows the totals separately."""
 
 
 _MAX_NAMED_CHANGES: Final = 6
 """The changes of many sites would push the rows of the list off a laptop's screen."""
-_NO_MARKUP: Final = PriceEffect(Text("Without a markup, these prices cannot be used in a customer offer."), True)
 _NO_RATE: Final = PriceEffect(Text("With these prices, this offer needs an exchange rate."), True)
 _ALREADY_SENT: Final = PriceEffect(Text("This offer has been sent and keeps its prices."))
 
@@ -55,10 +60,10 @@ _ALREADY_SENT: Final = PriceEffect(Text("This offer has been sent and keeps its 
 def price_list_effect(
     catalogue: Catalogue, prices: PriceList, on: date, offer: ShownOffer | None
 ) -> PriceEffect | None:
-    """Return what importing a list would do. A missing markup matters even without an open offer."""
+    """Return what importing a list would do. Without a markup, the offer would have no total."""
     updated, report = apply_price_list(catalogue, prices, on)
     if report.lacks is not None and not _has_own_margin(offer):
-        return _NO_MARKUP
+        return None
     return catalogue_effect(updated, offer)
 
 
@@ -85,14 +90,39 @@ def catalogue_effect(catalogue: Catalogue, offer: ShownOffer | None) -> PriceEff
     if after.chosen is None:
         return None
     totals = _describe_totals(before, after)
-    if has_recorded_hardware(after, shown):
-        return PriceEffect(_with_excess(Text("This offer: {totals}, with the same hardware", totals=totals), after))
+    is_same = has_recorded_hardware(after, shown)
+    effect = PriceEffect(
+        _with_excess(Text("This offer: {totals}, with the same hardware", totals=totals), after),
+        total_before=_describe_total(before, names_currency=before.currency != after.currency),
+        total_after=_describe_total(after, names_currency=True),
+        design=_with_excess(_describe_design(offer.assessment.chosen, after.chosen, is_same=is_same), after),
+    )
+    if is_same:
+        return effect
     text = _with_excess(Text("This offer: {totals}, with other hardware", totals=totals), after)
     changes = describe_hardware_changes(offer.assessment.chosen, after.chosen)
     if len(changes) > _MAX_NAMED_CHANGES:
         changes[_MAX_NAMED_CHANGES:] = [Text("and {n} more", n=len(changes) - _MAX_NAMED_CHANGES)]
     listed = join_texts(changes, "; ") if changes else None
-    return PriceEffect(text, is_warning=True, new_design=record_design(draft.project, after), changes=listed)
+    return replace(effect, text=text, is_warning=True, new_design=record_design(draft.project, after), changes=listed)
+
+
+def _describe_total(assessment: Assessment, *, names_currency: bool) -> Text:
+    text = Text("{amount:estimate} {currency}") if names_currency else Text("{amount:estimate}")
+    return text.filled(amount=assessment.offer_total_net, currency=assessment.currency)
+
+
+def _describe_design(before: Design, after: Design, *, is_same: bool) -> Text:
+    headline = design_headline(after)
+    if headline != design_headline(before):
+        text = Text("Now {design}", design=headline)
+    elif is_same:
+        text = Text("Still {design}", design=headline)
+    else:
+        text = Text("Still {design}, but other parts", design=headline)
+    if any(line.price_indicative for line in after.bill):
+        return Text("{design}, with some example prices", design=text)
+    return text
 
 
 def _continue_with(catalogue: Catalogue, offer: ShownOffer) -> ContinuedDraft:

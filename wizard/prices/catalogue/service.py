@@ -71,6 +71,18 @@ class CatalogueService:
 
         return open_quote(path, (*catalogue.price_lists, *read_settings().price_lists), sheet)
 
+    def open_all_sheets(self, path: Path, catalogue: Catalogue) -> PriceTable:
+        """Open a workbook that is no quote, and read each sheet with its own headings.
+
+        Raises
+        ------
+        FileFault
+            If it cannot be read.
+        """
+        from wizard.prices.reading.price_list import open_price_list
+
+        return open_price_list(path, (*catalogue.price_lists, *read_settings().price_lists))
+
     def read_list(self, table: PriceTable, mapping: PriceMapping, catalogue: Catalogue, on: date) -> PriceList:
         """Parse the rows of an opened price list that concern a catalogue.
 

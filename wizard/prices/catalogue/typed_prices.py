@@ -134,7 +134,7 @@ def with_list_markup(project: Project, catalogue: Catalogue) -> Project:
     That markup becomes the offer's, so the lists must agree on it and have no selling prices.
     """
     # A list that was imported only for the search says nothing about the markup on hardware.
-    lists = [mapping for mapping in catalogue.price_lists if mapping.listed or not mapping.rows]
+    lists = [mapping for mapping in catalogue.price_lists if mapping.listed or not mapping.stored_rows]
     markups = {mapping.markup_percent for mapping in lists}
     has_selling_prices = any("selling" in mapping.columns for mapping in lists)
     if markup_ratio(project.offer) is not None or len(markups) != 1 or has_selling_prices:

@@ -15,11 +15,14 @@ from wizard.model.imported.price_list import (
     PriceReport,
     PriceTable,
     ProposedMatch,
+    TakenPrice,
 )
+from wizard.model.labels.names import abbreviate_names
 from wizard.model.parts.catalogue import Catalogue, Part, Platform, Price, ServerAccessory
-from wizard.model.parts.price_mapping import PriceMapping, RowSource
+from wizard.model.parts.price_mapping import PriceMapping, RowSource, StoredRows, unused_supplier_name
 from wizard.model.parts.server_options import is_option_for
 from wizard.model.parts.stated_terms import Term
+from wizard.model.values.exchange import MAGNITUDES
 from wizard.model.values.faults import FileFault
 from wizard.model.values.progress import progress_stage
 from wizard.model.values.text import Text
@@ -45,6 +48,7 @@ from wizard.prices.price_lists.withdrawn import (
     parts_marked_as_used,
     with_listed_parts,
 )
+from wizard.prices.reading.used_stock import with_used_mark
 from wizard.prices.terms_in_use import list_terms
 
 _MAX_PACKED_LENGTH = LARGEST_FILE * 3 // 5
@@ -84,7 +88,7 @@ def import_price_list(
     on
         Date of the import, used for prices that have no date in the list.
     saved_mappings, mapping
-        Saved column mappings, which yield to those of the catalogue, and the one specified for this import.
+        Saved columns, which yield to those of the catalogue, and what the user has specified for this import.
     accept
         Whether to import the proposals.
 
@@ -96,7 +100,7 @@ def import_price_list(
     Raises
     ------
     FileFault
-        If the file cannot be read as a price list, or ``mapping`` does not settle a doubt about its terms.
+        If the file cannot be read as a price list, or ``mapping`` does not settle a doubt about its supplier or terms.
     """
     from wizard.prices.reading.price_list import open_price_list  # slow to import and often not needed
     from wizard.prices.reading.request_reading import request_language
@@ -108,9 +112,14 @@ def import_price_list(
         raise FileFault(table.file, [Text("this is a returned request. In the window, open it with “Load prices”.")])
     table = with_note_on_quote(table)
     with progress_stage(0.3, 1):
-        prices = read_relevant_prices(table, table.proposed, catalogue, on)
+        prices = read_relevant_prices(
+            table, _supplier_mapping(table, mapping or PriceMapping(), catalogue), catalogue, on
+        )
     if doubts := prices.open_doubts:
-        raise FileFault(table.file, [_SETTLING_FLAGS[doubt.term].filled(reason=doubt.reason) for doubt in doubts])
+        faults = [_SETTLING_FLAGS[doubt.term].filled(reason=doubt.reason) for doubt in doubts]
+        if len(table.titles) > 1:
+            faults.append(Text("If the sheets have different terms, import each one separately with --sheet NAME."))
+        raise FileFault(table.file, faults)
     del table  # the cells of a long list take most of the memory
     updated, report = apply_price_list(catalogue, prices, on)
     confirmed = set(map(normalise_name, prices.mapping.confirmed))
@@ -119,6 +128,41 @@ def import_price_list(
         prices = replace(prices, mapping=with_accepted(prices.mapping, best))
         updated, report = apply_price_list(catalogue, prices, on)
     return PriceImport(updated, report, report.mapping or prices.mapping)
+
+
+def _supplier_mapping(table: PriceTable, specified: PriceMapping, catalogue: Catalogue) -> PriceMapping:
+    from wizard.prices.price_lists.suppliers import identify_supplier, supplier_columns  # slow to import
+
+    name = specified.supplier.strip()
+    if not name:
+        name, candidates = identify_supplier(table, table.proposed, catalogue)
+        if not name:
+            text = Text(
+                "Its part numbers are already stored for “{names}”, but other suppliers may use them too. Say whose "
+                "list it is with --supplier NAME."
+            )
+            raise FileFault(table.file, [text.filled(names=abbreviate_names(candidates))])
+    supplier = catalogue.list_of(name)
+    chosen = {field: heading for field, heading in table.proposed.columns.items() if field in specified.columns}
+    columns = {**supplier_columns(table, supplier), **chosen}
+    return with_supplier_terms(table.proposed.model_copy(update={"supplier": name, "columns": columns}), supplier)
+
+
+def with_supplier_terms(entered: PriceMapping, supplier: PriceMapping | None) -> PriceMapping:
+    """Return what the user has entered for a list, completed with what is saved for its supplier."""
+    if supplier is None:
+        return entered
+    aliases = {key: part_id for key, part_id in supplier.aliases.items() if key not in entered.accepted}
+    overruled = (key for key in supplier.overruled if key not in entered.accepted)
+    terms = {
+        "supplier": supplier.supplier,
+        "valid_days": entered.valid_days or supplier.valid_days,
+        "markup_percent": supplier.markup_percent if entered.markup_percent is None else entered.markup_percent,
+        "aliases": aliases | entered.aliases,
+        "accepted": supplier.accepted | entered.accepted,
+        "overruled": (*overruled, *entered.overruled),
+    }
+    return entered.model_copy(update=terms)
 
 
 def with_accepted(mapping: PriceMapping, proposals: Iterable[ProposedMatch]) -> PriceMapping:
@@ -142,10 +186,14 @@ def read_relevant_prices(
     FileFault
         If no column names the parts, or none holds a price.
     """
+    from wizard.prices.price_lists.row_updates import with_stored_details
     from wizard.prices.reading.price_list import read_prices
 
+    completed = mapping
+    if (supplier := catalogue.list_of(mapping.supplier)) is not None:
+        table, completed = with_stored_details(replace(table, remembered_currency=supplier.currency), mapping, supplier)
     selection = RowSelection(catalogue, {*known_names(catalogue, mapping), *map(normalise_name, mapping.accepted)})
-    prices = read_prices(table, mapping, selection.is_wanted, on, keeps_rows=True)
+    prices = replace(read_prices(table, completed, selection.is_wanted, on, keeps_rows=True), mapping=mapping)
     if not selection.skipped_proposals:
         return prices
     text = Text("{n:further row matches|further rows match} a part. Import the list again to have them proposed.")
@@ -169,8 +217,9 @@ def apply_price_list(catalogue: Catalogue, prices: PriceList, on: date) -> tuple
         for part_id, price in state.new_prices.items()
     )
     accepted = {key: id for key, id in prices.mapping.accepted.items() if key not in state.aliases}
+    supplier = prices.mapping.supplier or unused_supplier_name(prices.file, catalogue.price_lists)
     mapping = prices.mapping.model_copy(
-        update={"aliases": prices.mapping.aliases | state.aliases, "accepted": accepted, "currency": prices.currency}
+        update={"supplier": supplier, "aliases": prices.mapping.aliases | state.aliases, "accepted": accepted}
     )
     mentioned = {match.part.id for match in matches if match.part is not None} | state.new_prices.keys()
     removed = catalogue.parts.keys() - state.catalogue.parts.keys()
@@ -184,7 +233,7 @@ def apply_price_list(catalogue: Catalogue, prices: PriceList, on: date) -> tuple
         len(catalogue.parts.keys() - state.new_prices.keys()),
         tuple(sorted(state.problems, key=lambda problem: problem.row)),
         tuple(filter(None, (*prices.notes, describe_marked_as_used(not_new)))),
-        tuple(sorted(state.rows, key=lambda price: price.row)),
+        tuple(_with_previous_suppliers(sorted(state.rows, key=lambda price: price.row), supplier, catalogue)),
         _missing_selling_price_note(state.new_prices.values()),
         proposals,
         unmatched,
@@ -196,17 +245,25 @@ def apply_price_list(catalogue: Catalogue, prices: PriceList, on: date) -> tuple
         terms=list_terms(prices, state.catalogue.currency, on),
         column_notes=prices.column_notes,
         taken_for=state.taken_for,
+        supplier=supplier,
+        is_new_supplier=catalogue.list_of(supplier) is None,
+        left_out_sheets=prices.left_out_sheets,
     )
-    report = _with_kept_rows(report, prices, catalogue)
     changes_parts = bool(state.new_prices or not_new or is_corrected)
     if not (changes_parts or proposals or state.questions):
         report = replace(report, currency_notes=())  # Only prices of parts set the catalogue's currency.
     updated = with_price_levels(_updated_catalogue(state)) if changes_parts else catalogue
-    if report.kept_rows:
-        currency = prices.currency or updated.currency
-        source = RowSource(file=prices.file, imported_on=on, currency=currency, valid_until=prices.last_day)
-        mapping = mapping.model_copy(update={"rows": prices.packed.text, "row_source": source})
-    articles = updated_articles(catalogue.articles, mapping)
+    mapping = mapping.model_copy(update={"currency": _supplier_currency(prices, updated.currency)})
+    source = RowSource(
+        file=prices.file,
+        imported_on=on,
+        currency=prices.currency or updated.currency,
+        valid_until=prices.last_day,
+        columns=dict(prices.packed.columns),
+    )
+    report, stored_rows = _store_rows(replace(report, mapping=mapping), prices, source, catalogue)
+    mapping = mapping.with_stored_rows(stored_rows)
+    articles = updated_articles(catalogue.articles, mapping) if report.kept_rows else catalogue.articles
     changed_articles = sum(before != after for before, after in zip(catalogue.articles, articles, strict=True))
     if changed_articles:
         note = Text("The list updates {n:saved article|saved articles}.", n=changed_articles)
@@ -214,18 +271,59 @@ def apply_price_list(catalogue: Catalogue, prices: PriceList, on: date) -> tuple
     if not (changes_parts or report.has_articles):
         return catalogue, report
     gone = missing if mapping.is_complete else not_new
-    updated = with_listed_parts(updated, mapping, list(state.new_prices), gone)
+    updated = with_listed_parts(updated, mapping, _article_numbers(state), mentioned, gone)
     updated = updated.model_copy(update={"articles": articles})
     return updated, replace(report, estimates=describe_remaining_estimates(updated, state.new_prices))
 
 
-def _with_kept_rows(report: PriceReport, prices: PriceList, catalogue: Catalogue) -> PriceReport:
-    """Return a report that counts the rows for the search, or says why they are not kept."""
-    others = (other for other in catalogue.price_lists if other.headings != prices.mapping.headings)
-    if len(prices.packed.text) + sum(len(other.rows) for other in others) <= _MAX_PACKED_LENGTH:
-        return replace(report, kept_rows=prices.packed.count)
+def _with_previous_suppliers(prices: Iterable[TakenPrice], supplier: str, catalogue: Catalogue) -> Iterator[TakenPrice]:
+    for price in prices:
+        before = catalogue.supplier_of(price.id)
+        if before is None or before.supplier == supplier or price.is_new:
+            yield price
+        else:
+            yield replace(price, previous_supplier=before.supplier)
+
+
+def _article_numbers(state: ImportState) -> dict[str, str]:
+    """Return the number by which each priced part is ordered, without the mark that a used product's number gets."""
+    rows = {row.number: row for row in state.prices.rows}
+    numbers = {}
+    for price in state.rows:
+        row = rows[price.row]
+        numbers[price.id] = (row.supplier_number or row.part).removesuffix(with_used_mark("", row.used_mark))
+    return numbers
+
+
+def _supplier_currency(prices: PriceList, assumed: str) -> str | None:
+    """Return the currency to expect of the supplier's next list, even if the catalogue's changes in between."""
+    if prices.currency is not None:
+        return prices.currency
+    of_rows = {row.currency for row in prices.rows if row.has_price}
+    if None in of_rows:
+        return assumed
+    known = of_rows & MAGNITUDES.keys()
+    return known.pop() if len(known) == 1 else None
+
+
+def _store_rows(
+    report: PriceReport, prices: PriceList, source: RowSource, catalogue: Catalogue
+) -> tuple[PriceReport, Sequence[StoredRows]]:
+    """Return the supplier's rows after an import, and a report that counts them or says why they are not kept."""
+    from wizard.prices.price_lists.row_updates import absent_rows  # slow to import
+
+    supplier = catalogue.list_of(report.supplier) or PriceMapping()
+    if not prices.packed.count:
+        return report, supplier.stored_rows
+    absent = absent_rows(prices.packed, supplier.stored_rows)
+    report = replace(report, absent_rows=absent.row_count)
+    staying = () if prices.mapping.is_complete else absent.lists
+    of_others = [stored for other in catalogue.price_lists if other is not supplier for stored in other.stored_rows]
+    if len(prices.packed.text) + sum(len(stored.rows) for stored in (*staying, *of_others)) <= _MAX_PACKED_LENGTH:
+        new = StoredRows(rows=prices.packed.text, source=source)
+        return replace(report, kept_rows=prices.packed.count), (new, *staying)
     note = Text("The rows of this list are not kept for the search, because the catalogue would become too large.")
-    return replace(report, notes=(note, *report.notes))
+    return replace(report, notes=(note, *report.notes)), staying
 
 
 def _currency_notes(state: ImportState, before: str) -> Iterator[Text]:

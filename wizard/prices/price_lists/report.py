@@ -9,7 +9,7 @@ from decimal import Decimal
 from typing import Literal
 
 from wizard.model.imported.price_list import PriceReport, PriceRow, ProblemKind, RowProblem, TakenFor, TakenPrice
-from wizard.model.labels.names import join_texts
+from wizard.model.labels.names import abbreviate_names, join_texts
 from wizard.model.values.text import Language, Text
 from wizard.prices.parts.articles import row_key
 from wizard.prices.parts.field_labels import describe_assumed
@@ -31,15 +31,16 @@ def price_report_lines(report: PriceReport, language: Language) -> Iterator[str]
         changed=report.changed,
         untouched=report.untouched,
     ).render(language)
+    if (left_out := describe_left_out_sheets(report)) is not None:
+        yield left_out.render(language)
+    supplier = Text("Supplier: {name} (new)") if report.is_new_supplier else Text("Supplier: {name}")
+    yield supplier.filled(name=report.supplier).render(language)
     notes = (*report.column_notes, *report.currency_notes, report.lacks, report.estimates, *report.notes)
     for note in (*term_lines(report.terms), *notes):
         if note is not None:
             yield note.render(language)
-    if report.missing is not None:
-        text = Text("{missing}. With --complete, they are no longer proposed.")
-        if report.mapping is not None and report.mapping.is_complete:
-            text = Text("{missing}. They are no longer proposed.")
-        yield text.filled(missing=report.missing).render(language)
+    for text in (*_describe_absent(report), *_describe_each_supplier_change(report)):
+        yield text.render(language)
     unmatched = [problem for problem in report.problems if problem.kind == "unknown-part"]
     is_counted = len(unmatched) + report.unlisted > _MAX_PRINTED_UNMATCHED
     for problem in report.problems:
@@ -61,6 +62,49 @@ def price_report_lines(report: PriceReport, language: Language) -> Iterator[str]
     if report.has_articles:
         yield Text("rows kept for the search with --find: {n}", n=report.kept_rows).render(language)
     yield from _next_step_lines(report, language)
+
+
+def describe_left_out_sheets(report: PriceReport) -> Text | None:
+    """Name the sheets whose tables are not read."""
+    if not report.left_out_sheets:
+        return None
+    text = Text("{n:sheet is|sheets are} left out: {names}.")
+    return text.filled(n=len(report.left_out_sheets), names=", ".join(report.left_out_sheets))
+
+
+def _describe_absent(report: PriceReport) -> Iterator[Text]:
+    """Say what becomes of the supplier's parts and stored rows that the list lacks."""
+    is_complete = report.mapping is not None and report.mapping.is_complete
+    if report.missing is not None:
+        text = Text("{missing}. With --complete, they are no longer proposed.")
+        if is_complete:
+            text = Text("{missing}. They are no longer proposed.")
+        yield text.filled(missing=report.missing)
+    if report.absent_rows:
+        text = Text(
+            "{n:earlier row of this supplier stays|earlier rows of this supplier stay}, unless you add --complete."
+        )
+        if is_complete:
+            text = Text("{n:earlier row of this supplier is|earlier rows of this supplier are} removed.")
+        yield text.filled(n=report.absent_rows)
+
+
+def _describe_each_supplier_change(report: PriceReport) -> Iterator[Text]:
+    text = Text("row {row}, {part}: {id} now comes from {new} instead of {old}", new=report.supplier)
+    for price in report.prices:
+        if price.previous_supplier:
+            yield text.filled(row=str(price.row), part=price.part[:60], id=price.id, old=price.previous_supplier)
+
+
+def summarise_supplier_changes(report: PriceReport) -> Iterator[Text]:
+    """Yield a sentence for each supplier from which the list takes over parts."""
+    parts: dict[str, list[str]] = {}
+    for price in report.prices:
+        if price.previous_supplier:
+            parts.setdefault(price.previous_supplier, []).append(price.part[:60])
+    text = Text("{n:part now comes|parts now come} from this supplier instead of {old}: {names}")
+    for previous, numbers in parts.items():
+        yield text.filled(n=len(numbers), old=previous, names=abbreviate_names(numbers))
 
 
 def _next_step_lines(report: PriceReport, language: Language) -> Iterator[str]:
@@ -141,7 +185,7 @@ def price_report_rows(report: PriceReport) -> tuple[PriceReportRow, ...]:
             price.row,
             price.part,
             remarks[price.row].kind if price.row in remarks else "taken",
-            remarks[price.row].text if price.row in remarks else _describe_price_change(price),
+            _describe_taken_price(price, remarks.get(price.row)),
             price.id,
             price.before,
             price.after,
@@ -159,6 +203,13 @@ def price_report_rows(report: PriceReport) -> tuple[PriceReportRow, ...]:
 def _after_remark(earlier: RowProblem | None, problem: RowProblem) -> RowProblem:
     """Return a problem that also has the text of an earlier one in its row."""
     return problem if earlier is None else replace(earlier, text=join_texts((earlier.text, problem.text), "; "))
+
+
+def _describe_taken_price(price: TakenPrice, remark: RowProblem | None) -> Text:
+    text = _describe_price_change(price) if remark is None else remark.text
+    if not price.previous_supplier:
+        return text
+    return join_texts((text, Text("previously from {supplier}", supplier=price.previous_supplier)), "; ")
 
 
 def _describe_price_change(price: TakenPrice) -> Text:

@@ -154,8 +154,8 @@ def compare_with_price_so_far(part: Part, row: PriceRow, catalogue: Catalogue) -
     if not price or not before:
         return None
     if price >= before * _DOUBTFUL_FACTOR:
-        return Text("{n:number} times the price so far, {before:money}", n=round(price / before, 1), before=before)
+        return Text("{n:number} times the previous price of {before:money}", n=round(price / before, 1), before=before)
     if price * _DOUBTFUL_FACTOR <= before:
-        text = Text("only {share:percent} of the price so far, {before:money}")
+        text = Text("only {share:percent} of the previous price of {before:money}")
         return text.filled(share=round(Fraction(price / before), 3), before=before)
     return None

@@ -12,7 +12,7 @@ from datetime import date
 
 from wizard.model.imported.price_list import PriceTable
 from wizard.model.parts.price_mapping import MONEY_FIELDS, PriceField, PriceMapping
-from wizard.model.parts.stated_terms import StatedTerms, in_heading, in_number_format, in_text
+from wizard.model.parts.stated_terms import StatedTerms, in_heading, in_number_format, in_text, on_sheet
 from wizard.model.values.exchange import OTHER_DOLLARS
 from wizard.model.values.text import Text
 from wizard.prices.reading.price_validity import find_last_days, may_state_last_day, split_sentences
@@ -44,12 +44,23 @@ def read_terms(table: PriceTable, mapping: PriceMapping, notes: Iterable[str], o
     lines = list(dict.fromkeys(" ".join(text[:_MAX_LINE_LENGTH].split()) for text in texts))
     headings = {field: mapping.columns[field] for field in _AMOUNT_FIELDS if field in mapping.columns}
     gross, gross_fields = _find_gross_prices(headings, lines)
+    net = _find_net_prices(headings, lines)
+    for line in table.sheet_terms:
+        text = line.text[:_MAX_LINE_LENGTH]
+        if gross is None and suggests_gross_prices(text):
+            gross = on_sheet(in_text(text), line.sheet)
+            _, gross_fields = _find_gross_prices(headings, [text])
+        if net is None and _find_net_prices({}, [text]) is not None:
+            net = on_sheet(in_text(text), line.sheet)
+    for line in table.sheet_headings:
+        if gross is None and is_gross_heading(line.text):
+            gross = on_sheet(in_heading(line.text), line.sheet)
     return StatedTerms(
         currencies=_find_currencies(table, list(headings.values()), lines, mapping.currency),
         last_days=find_last_days([*lines, *table.headings], on),
         gross=gross,
         gross_fields=gross_fields,
-        net=_find_net_prices(headings, lines),
+        net=net,
     )
 
 
@@ -70,8 +81,16 @@ def _find_currencies(
     for heading in headings:
         place = in_number_format(heading)
         marks += [(mark, place) for code in table.number_formats.get(heading, ()) for mark in marks_in_format(code)]
+    for line in table.sheet_terms:
+        place = on_sheet(in_text(line.text), line.sheet)
+        marks += [(mark, place) for mark in marks_in_sentence(line.text[:_MAX_LINE_LENGTH])]
+    # Another sheet's heading can contradict these statements, but says nothing about the prices of this one.
+    if marks:
+        for line in table.sheet_headings:
+            place = on_sheet(in_heading(line.text), line.sheet)
+            marks += [(mark, place) for mark in marks_in(line.text.replace("_", " "))]
     if table.remembered_currency is not None:
-        marks.append((table.remembered_currency, Text("the last file with these headings")))
+        marks.append((table.remembered_currency, Text("this supplier’s last list")))
 
     # The dollar sign agrees with any dollar that is named.
     dollar = next((mark for mark in (*dict(marks), entered) if mark in OTHER_DOLLARS), None)

@@ -241,8 +241,7 @@ def _price_table(table: PriceTable, rows: Sequence[_FileRow], words: Language) -
         columns = {field: heading for field, heading in propose_columns(prices).items() if heading in theirs}
     columns |= {"text": ours["kind"], "quantity": ours["quantity"]}
     proposed = table.proposed.model_copy(update={"columns": columns})
-    # All suppliers return the same headings, so an earlier file says nothing about this one.
-    return with_quote_layout(replace(prices, proposed=proposed, remembered_currency=None))
+    return with_quote_layout(replace(prices, proposed=proposed))
 
 
 def _quoted_item(row: QuoteRow) -> ReturnedItem:

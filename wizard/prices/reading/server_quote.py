@@ -66,7 +66,7 @@ def open_quote(path: Path, saved: Sequence[PriceMapping] = (), sheet: str = "") 
     """
 
     def open_sheet(name: str) -> PriceTable:
-        return _with_layout(open_price_list(path, saved, PriceMapping(sheet=name)))
+        return _with_layout(open_price_list(path, saved, PriceMapping(sheet=name), is_quote=True))
 
     def has_server(table: PriceTable) -> bool:
         return is_quote(table) and bool(_find_servers(read_rows(table)))

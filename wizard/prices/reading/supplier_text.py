@@ -19,6 +19,7 @@ _EDGE_ROWS: Final = 200
 """At each end of a long table, this many rows are searched cell by cell."""
 _MAX_NOTE_CELLS: Final = 3
 _MAX_REMARKS_PER_COLUMN: Final = 5
+_MAX_LABELLED_FIGURES: Final = 5
 _PLAIN_AMOUNT: Final = re.compile(r"(?!\d+\.\d\d?\.\d)\D{0,4}\d[\d.,'’ ]*[^\d%]{0,4}")
 """“1.200,50 €”, but not “31.01.2027”. A long list has too many prices to parse them all."""
 
@@ -76,7 +77,7 @@ def remarks_among_items(table: PriceTable, mapping: PriceMapping) -> Iterator[st
 
 
 def sheet_text(sheet: RawTable, *, has_items: bool) -> Iterator[str]:
-    """Yield the lines of a sheet whose terms are not read."""
+    """Yield the lines of another sheet, without the headings and rows of its table."""
     rows: list[Sequence[Cell]] = [*sheet.surroundings]
     if not has_items:
         rows.append(sheet.header)
@@ -89,6 +90,16 @@ def sheet_text(sheet: RawTable, *, has_items: bool) -> Iterator[str]:
         if is_text:
             rows.append(cells)
     return map(row_text, rows)
+
+
+def is_number_table(sheet: RawTable) -> bool:
+    """Return whether most rows of a sheet hold numbers. A few labels with one figure each may be terms instead."""
+    counts = [sum(map(_is_plain_amount, cells)) for _, cells in sheet.rows[:_EDGE_ROWS]]
+    with_numbers = sum(count > 0 for count in counts)
+    with_several = sum(count > 1 for count in counts)
+    if with_several > 1 and 2 * with_several > len(counts):
+        return True
+    return with_numbers > _MAX_LABELLED_FIGURES and 2 * with_numbers > len(counts)
 
 
 def _is_remark(heading: str) -> bool:

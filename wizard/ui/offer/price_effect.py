@@ -6,7 +6,7 @@ from collections.abc import Callable
 from functools import partial
 from typing import Final
 
-from PySide6.QtCore import Qt, QTimer, Signal
+from PySide6.QtCore import Qt, QTimer
 
 from wizard.prices.catalogue.effect import PriceEffect, ShownOffer
 from wizard.ui.runtime.worker import WorkResult
@@ -22,12 +22,8 @@ EffectTask = Callable[[ShownOffer | None], PriceEffect | None]
 class PriceEffectLabel(WrappedLabel):
     """Calculates in the background, so that neither an edit nor the button beside it has to wait."""
 
-    changes_found = Signal(str)
-    """Carries the changes of the hardware; empty if there are none."""
-
-    def __init__(self, session: Session, *, names_changes: bool = True) -> None:
+    def __init__(self, session: Session) -> None:
         super().__init__()
-        self._names_changes = names_changes
         self.setObjectName("price-effect")
         create_label("", "strong", wrap=True, widget=self)
         self.setAlignment(Qt.AlignmentFlag.AlignRight | Qt.AlignmentFlag.AlignVCenter)
@@ -59,7 +55,7 @@ class PriceEffectLabel(WrappedLabel):
         self._show(None)
         if self._task is not None:
             self.is_pending = True
-            self.setText(tr("Calculating …"))
+            self.show_pending()
             self._timer.start()
 
     def _start(self) -> None:
@@ -82,12 +78,15 @@ class PriceEffectLabel(WrappedLabel):
     def _show(self, effect: PriceEffect | None) -> None:
         self._effect = effect
         self.is_pending = False
-        changes = "" if effect is None else localise(effect.changes)
-        self.changes_found.emit(changes)
+        self.show_effect(effect)
+
+    def show_pending(self) -> None:
+        self.setText(tr("Calculating …"))
+
+    def show_effect(self, effect: PriceEffect | None) -> None:
         if effect is None:
             self.clear()
             set_style_property(self, "level", "advice")
         else:
-            text = localise(effect.text)
-            self.setText(f"{text}\n{changes}" if changes and self._names_changes else text)
+            self.setText("\n".join(filter(None, (localise(effect.text), localise(effect.changes)))))
             set_style_property(self, "level", "warning" if effect.is_warning else "")

@@ -87,15 +87,6 @@ class SupplierColumns(QWidget):
         )
         self.section.set_title(" · ".join((tr("Columns"), *prices)))
 
-    def lead_with(self, *widgets: QWidget) -> None:
-        """Start the line with these widgets. The first takes the free width, so the columns move to the right."""
-        row = self.section.title_row
-        for index in range(row.count()):
-            row.setStretch(index, 0)
-        for index, widget in enumerate(widgets):
-            row.insertWidget(index, widget)
-        row.setStretch(0, 1)
-
     def open_chooser(self) -> None:
         """Show the columns, because one has to be chosen."""
         self.section.button.setChecked(True)
