@@ -4,6 +4,7 @@ import pytest
 
 from tests.support.days import DAY
 from tests.support.prices.partner_files import write_own_parts
+from wizard.model.parts.price_mapping import PriceMapping
 from wizard.model.values.text import ENGLISH
 from wizard.persistence.catalogues import bundled_catalogue, read_catalogue, write_catalogue
 from wizard.prices.parts.ups_products import nearest_ups
@@ -18,7 +19,7 @@ UPS = ("SRT5K", "APC Smart-UPS SRT 5000VA RM 230V", 3690)
 
 def imported(tmp_path, *rows, catalogue=None, accept=True):
     path = write_own_parts(tmp_path / "list.csv", rows)
-    return import_price_list(path, catalogue or bundled_catalogue(), DAY, accept=accept)
+    return import_price_list(path, catalogue or bundled_catalogue(), DAY, (), PriceMapping(supplier="A"), accept=accept)
 
 
 @pytest.mark.parametrize(

@@ -98,7 +98,7 @@ def test_a_workbook_with_typed_cells_and_a_markup(tmp_path):
     initial_mapping = PriceMapping(
         columns={"part": "Their number"}, markup_percent=D("12.5"), aliases={"4711": "epyc-4245p"}
     )
-    catalogue, report, mapping = import_price_list(path, CATALOGUE, DAY, (), initial_mapping)
+    catalogue, report, _ = import_price_list(path, CATALOGUE, DAY, (), initial_mapping)
     price = catalogue.parts["epyc-4245p"].price
     assert (price.purchase_net, price.net, price.valid_until) == (D("100.10"), D("112.61"), date(2026, 12, 24))
     assert catalogue.parts["am5-1u"].price.valid_until == date(2026, 12, 22), "30 days if not in the list"

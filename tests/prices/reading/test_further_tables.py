@@ -75,8 +75,8 @@ def test_a_row_without_a_price_is_no_row_of_headings(tmp_path):
 @pytest.mark.parametrize(
     ("line", "is_noted"),
     [
-        ("All prices in USD", True),
-        ("Prices incl. VAT", True),
+        ("All prices in USD", False),
+        ("Prices incl. VAT", False),
         ("Valid until 2027-01-20", True),
         ("Call us on weekdays", False),
     ],

@@ -565,7 +565,7 @@ def test_the_window_names_the_estimate_that_remains_after_an_import(open_window:
 @pytest.mark.slow
 def test_the_dialog_asks_whose_list_it_is_and_an_answered_row_stays(open_window: OpenWindow, tmp_path: Path) -> None:
     path = tmp_path / "north.csv"
-    path.write_text(f"SKU;Netto\n{PART_ID};200\nepyc-8224p;600\n", encoding="utf-8")
+    path.write_text(f"SKU;EK\n{PART_ID};200\nepyc-8224p;600\n", encoding="utf-8")
     person = open_window()
     tool = open_prices_tool(person)
     tool.handle_files([path])
@@ -575,7 +575,7 @@ def test_the_dialog_asks_whose_list_it_is_and_an_answered_row_stays(open_window:
     person.settle(tool)
     person.click(page.use_button)
     person.settle(tool)
-    path.write_text(f"SKU;Netto\n{PART_ID};210\nepyc-8224p;6\n", encoding="utf-8")
+    path.write_text(f"SKU;EK\n{PART_ID};210\nepyc-8224p;6\n", encoding="utf-8")
     tool.handle_files([path])
     person.settle(tool)
     assert (page.use_button.isEnabled(), page.form.mapping.markup_percent) == (False, None)

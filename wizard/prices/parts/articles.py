@@ -69,7 +69,10 @@ def repeats_name(part: Part, row: PriceRow) -> bool:
 
 def product_name(row: PriceRow) -> str:
     """Return a row's description, with its manufacturer and the condition of a used product."""
-    name = row.text if normalise_name(row.maker) in normalise_name(row.text) else f"{row.maker} {row.text}"
+    # “Aruba Instant On” already names the manufacturer “HPE Aruba”.
+    starts_with_brand = row.maker.casefold().split()[-1:] == row.text.casefold().split()[:1]
+    is_named = starts_with_brand or normalise_name(row.maker) in normalise_name(row.text)
+    name = row.text if is_named else f"{row.maker} {row.text}"
     if row.used_mark:  # A long name is shortened, which must not cut off the condition.
         name = with_used_mark(name[:_MAX_USED_NAME_LENGTH], row.used_mark) if name.strip() else row.part
     return name

@@ -60,7 +60,8 @@ class SupplierChoice(QWidget):
         for supplier in known:
             self.combo.addItem(supplier, supplier)
         self.combo.addItem(tr("A new supplier"), _NEW_SUPPLIER)
-        self.combo.setCurrentIndex(self.combo.findData(name if name in known else _NEW_SUPPLIER) if name else -1)
+        proposed = name if name in known else _NEW_SUPPLIER
+        self.combo.setCurrentIndex(self.combo.findData(proposed) if name else -1)
         self.combo.blockSignals(False)
         self.combo.setVisible(bool(known))
         self.edit.setText(new_name)
