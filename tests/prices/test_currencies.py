@@ -107,7 +107,7 @@ def test_a_rate_that_cannot_be_right_is_refused(code, rate):
 
 @pytest.mark.slow
 def test_exactly_the_missing_rate_is_asked_for_and_then_shown():
-    with pytest.raises(MissingRateFault, match=r"1 EUR = … USD\) is needed for the Proxmox subscriptions\."):
+    with pytest.raises(MissingRateFault, match=r"1 EUR = … USD\) is needed for .*the Proxmox subscriptions\."):
         offer_for(BINDING, dollars())
     with pytest.raises(MissingRateFault) as fault:
         Sizer(dollars(), RULES).size(BINDING, DAY)
@@ -128,7 +128,7 @@ def test_a_list_that_prices_everything_needs_no_rate_and_no_default_is_relabelle
     assert (offer.costs.kwh_price, default_day_rate(offer, None, RULES)) == (0, None)
     offer = offer_for(BINDING, rated(catalogue))
     assert (offer.costs.kwh_price, default_day_rate(offer, None, RULES)) == (Decimal("0.56"), 2500)
-    assert all(line.is_estimate for line in offer.design.bill if line.converted_from)
+    assert all(line.is_estimate or line.price_indicative for line in offer.design.bill if line.converted_from)
     with pytest.raises(MissingRateFault, match="for the budget"):
         offer_for(with_answer(BINDING, "budget.net", Decimal(200_000)), catalogue)
 

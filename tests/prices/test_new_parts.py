@@ -78,7 +78,7 @@ def test_a_colleague_gets_the_markup_and_the_parts_with_the_catalogue(tmp_path):
     write_catalogue(imported(tmp_path)[0], tmp_path / "shared.json")
     shared = read_catalogue(tmp_path / "shared.json")
     dearer = [(number, text, price + 1) for number, text, price in OWN_PARTS]
-    updated, report = imported(tmp_path, dearer, None, accept=False, catalogue=shared)
+    updated, report = imported(tmp_path, dearer, PriceMapping(supplier="list"), accept=False, catalogue=shared)
     assert (report.taken, updated.parts.keys()) == (len(OWN_PARTS), shared.parts.keys())
     assert by_number(updated)["X-1"].price.net == 3001 * Decimal("1.18")
 

@@ -7,6 +7,7 @@ import pytest
 from tests.support.commands import run_command
 from tests.support.days import DAY
 from tests.support.deals import SIZER, deal_of
+from wizard.model.labels.names import short_name
 from wizard.model.parts.configuration import map_components
 from wizard.model.parts.counterparts import listed_part
 from wizard.model.parts.price_mapping import PriceMapping
@@ -85,4 +86,4 @@ def test_a_draft_is_priced_with_its_margin_and_the_terminal_names_what_is_not(ca
     path = tmp_path / "draft.rackwright"
     write_project(deal.project, path)
     assert f"Not in the total: {DISK}" in run_command("quote", path, "--out", tmp_path, "--formats", "csv").stderr
-    assert f"priced on request: {DISK}" in " ".join(run_command("size", path).stdout.split())
+    assert f"priced on request: {short_name(DISK)}" in " ".join(run_command("size", path).stdout.split())

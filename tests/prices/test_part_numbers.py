@@ -78,6 +78,7 @@ def test_every_line_of_a_binding_offer_can_be_ordered_by_its_number(name, tmp_pa
         main(
             [
                 *prices_args,
+                f"--catalogue={catalogue_path}",
                 *(
                     f"--set={part.id}.{setting}"
                     for part in parts.values()

@@ -23,7 +23,7 @@ LISTS = [(style, seed) for seed in range(4) for style in STYLES]
 
 def load(tmp_path, rows, seed, catalogue=None):
     path = write_rows(tmp_path / "list.csv", rows, "USD" if seed == 2 else "EUR")
-    mapping = PriceMapping(markup_percent=15)
+    mapping = PriceMapping(supplier="A", markup_percent=15)
     return import_price_list(path, catalogue or bundled_catalogue(), DAY, (), mapping, accept=True)
 
 

@@ -10,6 +10,7 @@ import pytest
 from tests.support.days import DAY
 from tests.support.inventory.books import write_workbook
 from tests.support.prices.article_lists import ARTICLES, catalogue_with, write_list
+from wizard.cli import main
 from wizard.model.inputs.offer_terms import OfferTerms
 from wizard.model.parts.price_mapping import PriceMapping
 from wizard.model.values.faults import FileFault
@@ -145,3 +146,19 @@ def test_each_sheet_has_its_own_headings_and_a_table_of_numbers_states_no_terms(
 def test_a_conflict_on_any_sheet_stops_the_import(tmp_path, sheet, flag):
     with pytest.raises(FileFault, match=f"on the sheet “Other”.*{flag}"):
         load(write_workbook(tmp_path / "list.xlsx", {"Main": MAIN_SHEET, "Other": sheet}))
+
+
+def test_a_list_without_a_rate_does_not_replace_another_suppliers_price(tmp_path, capsys):
+    catalogue = tmp_path / "own.json"
+    for name, currency in (("north", "EUR"), ("pacific", "USD")):
+        (tmp_path / f"{name}.csv").write_text(
+            f"SKU;EK;Currency\nepyc-8224p;6{len(name)}0;{currency}\n", encoding="utf-8"
+        )
+    assert main(["prices", str(tmp_path / "north.csv"), "--bundled-catalogue", "--out", str(catalogue)]) == 0
+    before = catalogue.read_bytes()
+    second = ["prices", str(tmp_path / "pacific.csv"), "--supplier", "Pacific", "--catalogue", str(catalogue)]
+    second += ["--out", str(catalogue)]
+    assert main(second) == 2
+    assert "--rate USD=RATE" in capsys.readouterr().err
+    assert catalogue.read_bytes() == before
+    assert main([*second, "--rate", "USD=0.85"]) == 0

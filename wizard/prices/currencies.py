@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
+from collections.abc import Iterable
 from datetime import date
 from decimal import Decimal
 from fractions import Fraction
@@ -11,7 +12,14 @@ from pydantic import ValidationError
 
 from wizard.model.imported.price_list import PriceList, PriceRow
 from wizard.model.parts.catalogue import Catalogue, Part, Price, Subscription
-from wizard.model.values.exchange import DEFAULTS_CURRENCY, MAGNITUDES, ExchangeRate, rough_factor
+from wizard.model.values.exchange import (
+    DEFAULTS_CURRENCY,
+    MAGNITUDES,
+    ExchangeRate,
+    MissingRate,
+    MissingRateFault,
+    rough_factor,
+)
 from wizard.model.values.faults import InputFault
 from wizard.model.values.text import Text
 
@@ -55,6 +63,34 @@ def comparison_factor(catalogue: Catalogue, source: str | None, target: str | No
     source = source or catalogue.currency
     target = target or catalogue.currency
     return catalogue.rates.factor(source, target) or rough_factor(source, target)
+
+
+def rates_needed_by(rows: Iterable[PriceRow], prices: PriceList, catalogue: Catalogue) -> tuple[MissingRate, ...]:
+    """Return the rates without which no design would use some rows of a list."""
+    catalogue = in_currency_of_first_list(catalogue, prices)
+    codes = {row.currency for row in rows if row.currency and is_known_currency(row, prices, catalogue)}
+    return _missing_rates(codes, catalogue)
+
+
+def _missing_rates(codes: Iterable[str], catalogue: Catalogue) -> tuple[MissingRate, ...]:
+    lacking = (code for code in sorted(set(codes)) if catalogue.rates.factor(code, catalogue.currency) is None)
+    return tuple(MissingRate(code, catalogue.currency, Text("the prices of this list")) for code in lacking)
+
+
+def require_rates_for_replaced_prices(before: Catalogue, after: Catalogue) -> None:
+    """Refuse a list whose prices lack a rate, if they would replace prices that designs use today.
+
+    Raises
+    ------
+    MissingRateFault
+        With the rates to give.
+    """
+    own = [part for part in before.parts.values() if before.is_listed_by_vendor(part) and part.id in after.parts]
+    usable = (part for part in own if not _missing_rates([before.currency_of(part.price)], before))
+    replacing = (after.parts[part.id].price for part in usable if after.parts[part.id].price.net != part.price.net)
+    if missing := _missing_rates(map(after.currency_of, replacing), after):
+        text = Text("The list was not imported, because its prices would replace those of another list.")
+        raise MissingRateFault.asking_for(missing, text)
 
 
 def other_currencies(catalogue: Catalogue) -> tuple[str, ...]:

@@ -22,6 +22,7 @@ TERM_LABELS: Final[dict[Term, Text]] = {
 _ASSUMED: Final = Text("assumed")
 _ENTERED: Final = Text("as you entered")
 _IN_ROWS: Final = Text("according to the rows")
+_NO_LAST_DAY: Final = Text("no last day")
 _NET: Final = Text("none (net prices)")
 _MAX_PRINTED_OTHER_LINES: Final = 20
 _MAX_LISTED_CURRENCIES: Final = 5
@@ -67,7 +68,7 @@ def quote_terms(
 ) -> TermsInUse:
     """Return the terms of a quote or a returned request. The keywords are what the user has entered."""
     currencies = {currency or quote.currency for quote in quotes if quote.unit_net} or {currency or stated.currency}
-    not_stated = TermInUse("valid_until", Text("no last day"), _ASSUMED, "assumed")
+    not_stated = TermInUse("valid_until", _NO_LAST_DAY, _ASSUMED, "assumed")
     terms = (
         _currency(stated, currency, currencies, own_currency),
         _tax(stated, tax_percent),
@@ -151,6 +152,8 @@ def describe_term(term: TermInUse) -> Text:
     text = Text("{label}: {text}", label=TERM_LABELS[term.term], text=term.value)
     if term.value is _NET:
         text = Text("net")
+    elif term.value is _NO_LAST_DAY:
+        text = term.value
     elif term.term == "valid_until" and term.certainty != "unclear":
         text = Text("valid until {day}", day=term.value)
     elif term.term == "currency" and term.certainty != "unclear":

@@ -29,7 +29,7 @@ OWN_PARTS = (
     ("L-25", "DAC cable SFP28 25G 2 m", 29),
     ("L-1", "Patch cable Cat6A S/FTP 2 m", 4),
 )
-SLOTS = {number: {"pcie_slots": 3, "ocp_slots": 1} for number in ("X-1", "X-2")}
+SLOTS = {number: {"pcie_slots": 3} for number in ("X-1", "X-2")}
 _ACCESSORIES = ("Dual hot-plug power supply 1100W", "Power cord C13 to C14", "Sliding rails", "Heatsink", "iDRAC9")
 _COMMON = (
     (1, "BOSS-N1 controller card with 2 M.2 480GB (RAID 1)"),

@@ -14,7 +14,7 @@ import xlsxwriter
 from PySide6.QtCore import QMimeData, QPoint, Qt, QUrl
 from PySide6.QtGui import QDropEvent
 from PySide6.QtTest import QTest
-from PySide6.QtWidgets import QApplication, QPushButton
+from PySide6.QtWidgets import QApplication, QLineEdit, QPushButton
 
 from tests.support.documents import sample
 from tests.support.ui import fakes
@@ -586,3 +586,29 @@ def test_the_dialog_asks_whose_list_it_is_and_an_answered_row_stays(open_window:
     person.click(row.button)
     assert page.decisions.rows == [row]
     assert page.headline.text() == "2 of 2 prices were recognised"
+
+
+@pytest.mark.slow
+def test_a_second_list_in_another_currency_waits_for_its_rate(open_window: OpenWindow, tmp_path: Path) -> None:
+    person = open_window()
+    tool = open_prices_tool(person)
+    (tmp_path / "north.csv").write_text(f"SKU;EK;Currency\n{PART_ID};200;EUR\n", encoding="utf-8")
+    (tmp_path / "pacific.csv").write_text("SKU;EK;Currency\nepyc-8224p;700;USD\n", encoding="utf-8")
+    tool.handle_files([tmp_path / "north.csv"])
+    person.settle(tool)
+    page = tool.price_list
+    person.click(page.use_button)
+    person.settle(tool)
+    tool.handle_files([tmp_path / "pacific.csv"])
+    person.settle(tool)
+    assert not page.use_button.isEnabled()
+    assert tool.width() == 760
+    ((row, _),) = page._checked.searchable
+    assert row.price_so_far is None, "an amount in euros is none in dollars"
+    rate = page.rates.findChild(QLineEdit, "rate-USD-value")
+    rate.setFocus()
+    person.write("0.85")
+    person.press("Return")
+    person.settle(tool)
+    assert page.use_button.isEnabled()
+    assert not rate.isVisible()

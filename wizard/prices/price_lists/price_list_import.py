@@ -337,6 +337,8 @@ def _currency_notes(state: ImportState, before: str) -> Iterator[Text]:
         yield text.filled(new=currency, old=before)
     for code, count in sorted(Counter(filter(None, (price.currency for price in state.new_prices.values()))).items()):
         text = Text("{n:price stays|prices stay} in {theirs}; offers convert them to {ours}.")
+        if state.catalogue.rates.factor(code, currency) is None:
+            text = Text("{n:price stays|prices stay} in {theirs}. Without an exchange rate, designs avoid these parts.")
         yield text.filled(n=count, theirs=code, ours=currency)
 
 

@@ -94,8 +94,11 @@ def review_rows(prices: PriceList, report: PriceReport, catalogue: Catalogue) ->
 
 
 def _with_price_so_far(row: ReviewedRow, part: Part, catalogue: Catalogue) -> ReviewedRow:
-    is_converted = catalogue.currency_of(part.price) != (row.row.currency or catalogue.currency)
-    return replace(row, price_so_far=price_so_far(part, row.row, catalogue), is_converted=is_converted)
+    listed_in = row.row.currency or catalogue.currency
+    earlier_in = catalogue.currency_of(part.price)
+    if catalogue.rates.factor(earlier_in, listed_in) is None:  # Only a rate gives a figure in the row's currency.
+        return row
+    return replace(row, price_so_far=price_so_far(part, row.row, catalogue), is_converted=earlier_in != listed_in)
 
 
 def _review_proposal(proposal: ProposedMatch, outcome: PriceReportRow, catalogue: Catalogue) -> ReviewedRow:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from datetime import date
 
+from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QHBoxLayout, QVBoxLayout, QWidget
 
 from wizard.model.values.exchange import MissingRate
@@ -23,6 +24,8 @@ _DATE_CODEC = DateCodec()
 
 class _RateRow(QWidget):
     """The rate of one currency. An empty date means today, and an empty rate removes it."""
+
+    applied = Signal()
 
     def __init__(self, source: str, editor: CatalogueEditor, today: Callable[[], date]) -> None:
         super().__init__()
@@ -75,10 +78,13 @@ class _RateRow(QWidget):
             set_style_property(self.rate, "invalid", True)
             return
         self._editor.apply_change(catalogue, Text("Exchange rate for {code}", code=self._source))
+        self.applied.emit()
 
 
 class ExchangeRateRows(QWidget):
     """One row for each other currency of the catalogue or the offer; hidden if there is none."""
+
+    applied = Signal()
 
     def __init__(self, editor: CatalogueEditor, today: Callable[[], date]) -> None:
         super().__init__()
@@ -88,14 +94,15 @@ class ExchangeRateRows(QWidget):
         self._column = QVBoxLayout(self)
         self._column.setContentsMargins(0, 0, 0, 0)
 
-    def show_rates(self, missing: tuple[MissingRate, ...]) -> None:
-        """Show the catalogue's rates, and why the offer needs those that are missing."""
+    def show_rates(self, missing: tuple[MissingRate, ...], *, only_missing: bool = False) -> None:
+        """Show the catalogue's rates, and why those that are missing are needed."""
         catalogue = self._editor.catalogue
         needed = {rate.source: rate for rate in missing if rate.target == catalogue.currency}
-        sources = dict.fromkeys((*other_currencies(catalogue), *needed))
+        sources = dict.fromkeys(needed if only_missing else (*other_currencies(catalogue), *needed))
         for source in sources:
             if source not in self._rows:
                 self._rows[source] = _RateRow(source, self._editor, self._today)
+                self._rows[source].applied.connect(self.applied)
                 self._column.addWidget(self._rows[source])
             self._rows[source].show_rate(needed.get(source))
         for source, row in self._rows.items():

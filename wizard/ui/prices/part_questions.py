@@ -9,14 +9,15 @@ from typing import Final
 from PySide6.QtCore import Signal
 
 from wizard.model.imported.price_list import PartQuestion
+from wizard.model.labels.names import short_name
 from wizard.model.parts.catalogue import Catalogue
-from wizard.prices.parts.articles import row_key
+from wizard.prices.parts.articles import product_name, row_key
 from wizard.prices.parts.new_parts import sketch_row
 from wizard.prices.parts.part_sketches import PartSketch, sketch_of
 from wizard.prices.price_lists.review import ReviewedRow
 from wizard.ui.prices.part_form import PartForm
 from wizard.ui.text.i18n import tr
-from wizard.ui.widgets.base import Card, not_none
+from wizard.ui.widgets.base import Card, create_label, not_none
 from wizard.ui.widgets.tab_order import set_visual_tab_order
 
 _FIELDS_PER_ROW: Final = 3
@@ -33,6 +34,8 @@ class RowDataCard(Card):
         super().__init__()
         self.setObjectName("part-questions")
         self.setAccessibleName(tr("Technical data"))
+        self._name = create_label("", "label", wrap=True)
+        self.body.addWidget(self._name)
         self.body.addStretch(1)
         self.form: PartForm | None = None
         self._forms: dict[str, PartForm] = {}
@@ -77,6 +80,7 @@ class RowDataCard(Card):
         if self.form is not None:
             self.form.hide()
         self.form = form
+        self._name.setText("" if row is None else short_name(product_name(row.row)))
         self.setVisible(form is not None)
         if form is not None:
             form.show()
@@ -101,7 +105,7 @@ class RowDataCard(Card):
         form = PartForm(sketch, names, catalogue, _FIELDS_PER_ROW, is_brief=True)
         form.setAccessibleName(" ".join(f"{row.row.part} {row.row.text[:300]}".split()))
         form.edited.connect(partial(self._on_edited, key, sketch))
-        self.body.insertWidget(0, form)
+        self.body.insertWidget(1, form)
         self._forms[key] = form
         return form
 
