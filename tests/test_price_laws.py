@@ -18,7 +18,14 @@ pytestmark = pytest.mark.slow
 
 DEALS = {
     "first offer": {},
-    "usual margin": {"workload.groups.0.count": 18, "offer.usual_margin_percent": 20, "offer.discount_percent": 3},
+    "usual margin": {
+        "workload.groups.0.count": 18,
+        "offer.usual_margin_percent": 20,
+        "offer.discount_percent": 3,
+        "offer.positions": [
+            {"id": "care", "text": "Monitoring", "group": "support", "per": "month", "purchase_net": 39, "quantity": 3}
+        ],
+    },
     "two sites": {
         "sites": [{"name": "Main"}, {"name": "Standby", "role": "standby"}],
         "availability.site_rpo_minutes": 180,

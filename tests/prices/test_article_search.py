@@ -295,5 +295,5 @@ def test_a_licence_without_its_vms_is_an_ordinary_article(with_part_rows, query)
     assert picked_as_part(with_part_rows, query, deal_of(8).project) is None
 
 
-def test_a_hit_says_that_its_period_is_charged_once(catalogue):
-    assert str(hits_of(catalogue, "threat")[0].remark) == "1 year: charged once, unless you change Billing"
+def test_a_hit_says_how_it_is_billed(catalogue):
+    assert str(hits_of(catalogue, "threat")[0].remark) == "billed per year"

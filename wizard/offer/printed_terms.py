@@ -105,7 +105,9 @@ def printed_terms(terms: OfferTerms, printed: PrintedItems) -> OfferTerms:
         "server_prices": tuple(price for price in terms.server_prices if price in printed.server_prices),
     }
     # A list that is set is saved, even if it is empty.
-    changed = {name: entries for name, entries in lists.items() if entries != getattr(terms, name)}
+    changed: dict[str, object] = {name: entries for name, entries in lists.items() if entries != getattr(terms, name)}
+    if (terms.mode == "tender" or terms.self_assessment) and (terms.leasing_factor_percent or terms.leasing_months):
+        changed |= {"leasing_factor_percent": None, "leasing_months": None}
     return terms.model_copy(update=changed)
 
 

@@ -79,6 +79,8 @@ class Settings(BaseModel):
     """The design standard that new projects start with, as JSON."""
     usual_margin: str = ""
     """The margin in percent that new projects start with, for costs without a markup or selling price."""
+    usual_leasing: str = ""
+    """The lessor's factor and term that new projects start with, such as ``3.05/36``."""
     usual_manufacturer: str = ""
     """The server manufacturer that new projects start with."""
     columns: str = ""

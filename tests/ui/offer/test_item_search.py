@@ -109,3 +109,23 @@ def test_a_picked_licence_replaces_the_estimate_and_leaves_the_servers(open_wind
     assert design.configuration == hardware
     assert not person.session.project.offer.positions
     assert [licence.cores for licence in catalogue_of(path).licences] == [16]
+
+
+def test_an_unclear_row_is_added_only_with_its_billing(open_window, tmp_path):
+    path = tmp_path / "list.csv"
+    lines = ("SKU;Description;Selling price", "M-1;Managed monitoring, monthly;39", "V-1;Backup suite, 1 year;900")
+    path.write_text("\n".join(lines), encoding="utf-8")
+    write_catalogue(catalogue_with(path), tmp_path / "own.json")
+    write_settings(Settings(catalogue=str(tmp_path / "own.json")))
+    person = open_window(replace(build_services(), today=lambda: DAY))
+    show_offer_page(person, deal_of(5).project)
+    open_menu(person)
+    press(person, *"monit", Qt.Key.Key_Return)
+    person.wait()
+    assert "Billed monthly, net" in person.words()
+    search = open_menu(person).search
+    press(person, *"suite", Qt.Key.Key_Return)
+    assert search.question.label.text() == "This row says “1 year”. How often is its price charged?"
+    assert len(person.session.project.offer.positions) == 1
+    press(person, Qt.Key.Key_Return, Qt.Key.Key_Tab, Qt.Key.Key_Tab, Qt.Key.Key_Tab, Qt.Key.Key_Return)
+    assert [item.per for item in person.session.project.offer.positions] == ["month", "year"]

@@ -6,6 +6,7 @@ from dataclasses import replace
 from datetime import date
 
 from wizard.flow.sizing import Sizer
+from wizard.model.inputs.offer_terms import Billing
 from wizard.model.inputs.project import Project
 from wizard.model.parts.catalogue import Catalogue, Ups
 from wizard.model.values.exchange import MissingRate, MissingRateFault
@@ -14,10 +15,20 @@ from wizard.model.values.text import Text
 from wizard.offer.items.position_edits import add_position
 from wizard.prices.price_lists.own_licences_and_ups import PickedPart, with_licence_or_ups
 from wizard.prices.search.hits import Hit
+from wizard.tables.columns.billing import billing_of, find_period
 
 
-def pick_hit(project: Project, catalogue: Catalogue, hit: Hit) -> Project:
+def ask_for_billing(hit: Hit) -> Text | None:
+    """Return the question to answer before a hit is added, if its words leave open how often it is charged."""
+    if hit.row is None or billing_of(hit.row.text) is not None:
+        return None
+    return Text("This row says “{period}”. How often is its price charged?", period=find_period(hit.row.text))
+
+
+def pick_hit(project: Project, catalogue: Catalogue, hit: Hit, billing: Billing | None = None) -> Project:
     """Return the project with a copy of a hit as its last custom item. Later lists leave that item alone.
+
+    ``billing`` is the answer to :func:`ask_for_billing`.
 
     Raises
     ------
@@ -32,6 +43,8 @@ def pick_hit(project: Project, catalogue: Catalogue, hit: Hit) -> Project:
     if hit.price is None:
         raise InputFault(Text("This article has no selling price. Enter a margin for the offer, and add it again."))
     fields = {name: value for name, value in hit.fields.items() if value not in (None, "")}
+    if billing is not None:
+        fields["per"] = billing
     text = fields.pop("text", "")
     return add_position(project, text, **fields)
 

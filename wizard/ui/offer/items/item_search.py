@@ -10,12 +10,14 @@ from PySide6.QtGui import QKeyEvent, QMouseEvent, QShowEvent
 from PySide6.QtWidgets import QAbstractItemView, QVBoxLayout, QWidget
 
 from wizard.choices.configurator.keeping import keeping_with_catalogue
+from wizard.model.inputs.offer_terms import Billing
 from wizard.model.inputs.project import Project
 from wizard.model.values.faults import InputFault
 from wizard.model.values.text import Text
 from wizard.prices.search.hits import Hit, SearchResult, find_hits
-from wizard.prices.search.picking import pick_hit, project_with_hit_as_part
+from wizard.prices.search.picking import ask_for_billing, pick_hit, project_with_hit_as_part
 from wizard.ui.models.records import RecordColumn
+from wizard.ui.offer.items.billing_question import BillingQuestion
 from wizard.ui.runtime.exception_guard import guard_exceptions
 from wizard.ui.runtime.scheduler import StepScheduler
 from wizard.ui.state.services import error_lines
@@ -89,10 +91,12 @@ class ItemSearch(QWidget):
         )
         self.summary = create_label("", "caption", wrap=True)
         self.message = create_label("", "error", wrap=True)
+        self.question = BillingQuestion()
+        self.question.answered.connect(self._add_with_billing)
         column = QVBoxLayout(self)
         column.setContentsMargins(_MARGIN, _MARGIN, _MARGIN, _MARGIN)
         column.addWidget(self.field)
-        for widget in (self.table, self.hint, self.message, self.summary):
+        for widget in (self.table, self.question, self.hint, self.message, self.summary):
             column.addWidget(widget)
             widget.hide()
         self.field.installEventFilter(self)
@@ -118,6 +122,7 @@ class ItemSearch(QWidget):
         return find_hits(services.sizer().catalogue, query, self._session.project.offer, services.today())
 
     def _show_hits(self) -> None:
+        self.question.hide()
         self.field.setMinimumWidth(self._hits_width if self.is_searching else _MIN_FIELD_WIDTH)
         if not self.is_searching:
             self.table.show_records(())
@@ -151,8 +156,12 @@ class ItemSearch(QWidget):
     def _show_removal_hint(self) -> None:
         hit = self._current_hit()
         self.hint.setVisible(hit is not None and hit.article is not None)
+        self.question.hide()
 
     def _add_current_hit(self) -> None:
+        self._add_with_billing(None)
+
+    def _add_with_billing(self, billing: Billing | None) -> None:
         session = self._session
         hit = self._current_hit()
         if hit is None or not session.gate.catch_up():
@@ -161,10 +170,14 @@ class ItemSearch(QWidget):
             if (with_part := self._project_with_part(hit)) is not None:
                 self.part_picked.emit(hit, with_part)
                 return
-            project = pick_hit(session.project, session.services.sizer().catalogue, hit)
+            project = pick_hit(session.project, session.services.sizer().catalogue, hit, billing)
         except InputFault as fault:
             show_text(self.message, " ".join(error_lines(fault, i18n.current_language())))
             self.field.setAccessibleDescription(self.message.text())
+            return
+        if billing is None and (question := ask_for_billing(hit)) is not None:
+            self.question.ask(question)
+            self.resized.emit()
             return
         self.added.emit(project.offer.positions[-1].id)
         session.apply_change(project, Text("Item added"))
