@@ -86,7 +86,7 @@ def test_the_documents_state_the_month_and_the_leasing_rate(tmp_path):
     assert "3 47.58/month 1,712.88" in " ".join(offer_pages)
     workbook = recalculate_workbook(file_content(offer, "xlsx", ENGLISH), tmp_path)
     book = load_workbook(BytesIO(workbook), data_only=True)
-    cells = [cell for row in book.worksheets[0].iter_rows(values_only=True) for cell in row if cell is not None]
+    cells = [cell for row in book["Bill"].iter_rows(values_only=True) for cell in row if cell is not None]
     assert {6601.06, 104323.73} <= {round(cell, 2) for cell in cells if isinstance(cell, float)}
     assert any(paragraph in str(cell).replace("\xa0", " ") for cell in cells)
 
