@@ -11,7 +11,7 @@ from wizard.offer.defaults import offer_defaults
 
 
 def check_billing(offer: Offer) -> Iterator[Remark]:
-    """Yield a note for each custom item of a draft that names a month or a year, but is charged once."""
+    """Yield a note for each custom item of a draft that seems to recur, but is charged once."""
     if not offer.draft:
         return
     counted = {line.key for line in offer.lines if line.own and line.counted}

@@ -14,11 +14,17 @@ _ONE_PERIOD: Final[dict[str, Billing]] = {"one_month": "month", "one_year": "yea
 def find_period(description: str) -> str | None:
     """Return the words that suggest a monthly or yearly price, if there are any."""
     matches = (TERM_PATTERNS[name].search(description) for name in (*_RECURRING, *_ONE_PERIOD))
-    return next((match[0] for match in matches if match), None)
+    if period := next((match[0] for match in matches if match), None):
+        return period
+    # The price of a “subscription, 3 years” is for all of them, but that of a bare one may be for any period.
+    recurring = TERM_PATTERNS["recurring"].search(description)
+    if recurring is None or TERM_PATTERNS["period"].search(description):
+        return None
+    return recurring[0]
 
 
 def billing_of(description: str) -> Billing | None:
-    """Return the billing that a description states; None if it names a month or a year but leaves a doubt.
+    """Return the billing that a description states; None if it seems to recur but leaves a doubt.
 
     Examples
     --------
