@@ -142,6 +142,11 @@ def test_the_largest_monthly_quantity_can_be_sent_and_opened_again():
         ("Licence, 36 months, billed annually", None),
         ("Laser printer, monthly duty cycle 80,000 pages", None),
         ("Threat protection licence 3 years", "once"),
+        ("Hotline Service Subscription", None),
+        ("Wartungsvertrag Premium", None),
+        ("Managed Backup for one host", None),
+        ("Hotline Service Subscription, 36 months", "once"),
+        ("Managed switch, 24 ports", "once"),
         ("Rack 42U", "once"),
     ],
 )
@@ -170,6 +175,12 @@ def test_a_factor_that_does_not_suit_its_term_gets_a_note(factor, months, note):
     offer = deal_of(12).answer({"offer.leasing_factor_percent": factor, "offer.leasing_months": months}).offer
     remarks = notes(offer).replace("\xa0", " ")
     assert note in remarks if note else "leasing" not in remarks
+
+
+def test_a_lease_that_outlasts_the_offer_names_both_terms():
+    lease = lease_of(managed(**{"offer.leasing_factor_percent": "1.95", "offer.leasing_months": 60}).offer)
+    sentence = str(lease.describe(str)).replace("\xa0", " ")
+    assert "over 60 months, plus a twelfth of the yearly amount, which is offered for 36 months" in sentence
 
 
 def test_leasing_is_off_by_default_changes_no_total_and_is_in_no_bid():

@@ -75,7 +75,7 @@ def _describe_examples(offer: Offer) -> Text | None:
         return None
     count = len({line.part for line in lines})
     total = sum((line.net * offer.years if line.per == "year" else line.net for line in lines), ZERO)
-    text = Text("{n} parts, worth {amount:number} {currency}, have example prices.")
+    text = Text("{n:part|parts}, worth {amount:number} {currency}, have example prices.")
     if count == 1:
         text = Text("1 part, worth {amount:number} {currency}, has an example price.")
     return text.filled(n=count, amount=round_to_whole(total), currency=offer.currency)
