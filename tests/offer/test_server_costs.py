@@ -27,7 +27,7 @@ def listed(tmp_path_factory):
 
 
 def binding(guests=30, *features, sizer=SIZER, **terms):
-    deal = deal_of(guests, *features, sizer=sizer)
+    deal = deal_of(guests, *features, sizer=sizer, preferences__only_own_parts=sizer is not SIZER)
     return deal.terms(mode="binding", vendor="Example Ltd", warranty="5 years, next business day", **terms)
 
 
@@ -58,7 +58,7 @@ def example_cards(deal):
 @pytest.mark.sweep
 @pytest.mark.parametrize("guests", [20, 10, 36, 50, 70, 100])
 def test_the_sample_list_needs_no_example_card(listed, guests):
-    deal = deal_of(guests, sizer=listed)
+    deal = deal_of(guests, sizer=listed, preferences__only_own_parts=True)
     assert example_cards(deal) == []
     assert "specified" not in str(deal.assessment.recommendation)
     deal.type_server_price(20_000).answer({"workload.groups.0.count": guests - 2})

@@ -36,8 +36,11 @@ def with_dearer_processor(deal, surcharge):
 
 
 def with_other_own_processors(deal):
-    """Return the catalogue of a seller whose range has every processor but that of the deal."""
+    """Return the catalogue of a seller who lists, instead of the deal's processor, an equal one at 1 % more."""
+    offered = BUNDLED.parts[nodes_of(deal.design).cpus.part.id]
+    twin = offered.model_copy(update={"id": "twin", "name": "Twin processor"})
+    catalogue = with_prices(BUNDLED.model_copy(update={"cpus": (*BUNDLED.cpus, twin)}), {"twin": 101})
     servers = [server for server in BUNDLED.platforms if not server.maker_only]
-    listed = {part.id for part in (*servers, *BUNDLED.cpus, *BUNDLED.memory, *BUNDLED.drives)}
-    listed -= {nodes_of(deal.design).cpus.part.id}
-    return with_own_prices(BUNDLED, lambda part: 100 if part.id in listed else None)
+    listed = {part.id for part in (*servers, *catalogue.cpus, *BUNDLED.memory, *BUNDLED.drives)}
+    listed -= {offered.id}
+    return with_own_prices(catalogue, lambda part: 100 if part.id in listed else None)
