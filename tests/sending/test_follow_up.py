@@ -107,7 +107,7 @@ def test_renewals_follow_each_other_without_gap_or_overlap(first):
 
 
 @pytest.mark.slow
-def test_terms_and_margin_stay_and_yearly_items_return_when_the_term_ends():
+def test_terms_and_margin_stay_and_yearly_items_are_renewed_when_the_term_ends():
     items = [
         {"id": "care", "text": "Care", "per": "year", "quantity": 2, "unit_net": "900.00"},
         {"id": "setup", "text": "Setup", "quantity": 1, "unit_net": "500.00"},
@@ -117,7 +117,8 @@ def test_terms_and_margin_stay_and_yearly_items_return_when_the_term_ends():
     project = sent(api.change_project(renewal_project(), {**answers, "budget.net": 90_000, "title": "Extension"}))
     end = anniversary(RENEWAL_DAY, 3)
     early, late = (api.follow_up(project, end - timedelta(days=days)) for days in (91, 90))
-    assert ([item.id for item in early.offer.positions], [item.id for item in late.offer.positions]) == ([], ["care"])
+    assert [item.id for item in late.offer.positions] == ["care"]
+    assert [draft.existing.contracts[0].renew for draft in (early, late)] == [False, True]
     assert (late.offer.margin_percent, late.offer.payment, late.customer.name) == (
         20,
         "Within 14 days",

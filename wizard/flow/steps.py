@@ -11,6 +11,7 @@ from wizard.engine.requirements.guests import summarise_guests
 from wizard.engine.requirements.size_doubts import SIZE_DOUBT_RULES, find_huge_vm
 from wizard.flow.outcome import budget_shortfall, estimate_price, offered_headline, offered_solution
 from wizard.model.imported.vm_proposals import open_proposal_count
+from wizard.model.inputs.held_subscriptions import Held
 from wizard.model.inputs.project import Availability, Keep, Project
 from wizard.model.inputs.site_settings import with_site_settings_in_groups
 from wizard.model.inputs.workload import Workload
@@ -35,7 +36,6 @@ _USAGE_PATHS = ("workload.size_by", "workload.reserve_percent", "workload.measur
 
 BUDGET_VERDICT: Final = "budget-verdict"
 """Stands for the field of a budget that is too low. The amount itself is valid."""
-NOT_NEEDED: Final = Text("not needed for a renewal")
 
 
 class StepId(StrEnum):
@@ -77,8 +77,15 @@ class WizardStep:
 
 
 def is_step_used(project: Project, step: StepId) -> bool:
-    """Return whether a step has a bearing on the offer. One that only renews subscriptions has no design."""
-    return not project.existing.renewal_only or step not in (StepId.SITES, StepId.AVAILABILITY, StepId.DESIGN)
+    """Return whether a step has a bearing on the offer. One that only renews has two."""
+    return not project.existing.renewal_only or step in (StepId.EXISTING, StepId.OFFER)
+
+
+def step_title(project: Project, step: WizardStep) -> Text:
+    """Return the name of a step. A renewal asks for nothing of the current setup but its subscriptions."""
+    if project.existing.renewal_only and step.id is StepId.EXISTING:
+        return Text("Subscriptions")
+    return step.title
 
 
 # --- new project and workload totals ------------------------------------------------------------------------------
@@ -103,8 +110,6 @@ def workload_totals(project: Project) -> Mapping[str, int | None]:
 
 
 def _workload_summary(project: Project, assessment: Assessment | None) -> Text | None:
-    if project.existing.renewal_only:
-        return NOT_NEEDED
     guests = workload_totals(project)["guests"] or 0
     if not guests:
         return Text("hardware specified") if project.can_be_sized else Text("none entered")
@@ -137,9 +142,16 @@ def _failures_summary(project: Project) -> Text:
     return Text("N+{n} redundancy", n=failures)
 
 
+def _renewal_summary(held: Held) -> Text:
+    total = sum(row.count for row in held.subscriptions) + len(held.contracts)
+    renewed = sum(row.count for row in held.subscriptions if row.renew and row.due)
+    renewed += sum(row.is_renewed for row in held.contracts)
+    return Text("{n} of {total} renewed", n=renewed, total=total) if total else Text("none entered")
+
+
 def _existing_summary(project: Project, assessment: Assessment | None) -> Text | None:
     if project.existing.renewal_only:
-        return Text("renewal only")
+        return _renewal_summary(project.existing.held)
     if project.existing.servers:
         return Text("{n:server|servers}", n=sum(server.count for server in project.existing.servers))
     if project.existing.keep_nodes or project.existing.configuration is not None:
@@ -206,7 +218,7 @@ def _workload_problems(project: Project, assessment: Assessment | None) -> list[
 
 def _today_problems(project: Project, assessment: Assessment | None) -> list[StepProblem]:
     if project.existing.renewal_only:
-        if any(row.due for row in project.existing.subscriptions):
+        if any(row.due for row in project.existing.held.rows):
             return []
         return [StepProblem("existing.subscriptions", Text("Subscriptions: no due date yet"), blocking=True)]
     count = open_proposal_count(project)

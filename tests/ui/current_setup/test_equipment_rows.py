@@ -22,6 +22,8 @@ def seller(open_window):
     person = open_window()
     person.session.open(sites.project_with_sites({}, [sites.servers(4)], {}), None)
     person.go(StepId.EXISTING)
+    for name in ("open-storage", "open-servers"):
+        click(person, name)
     return person
 
 

@@ -2,13 +2,16 @@
 
 from dataclasses import replace
 from datetime import date
+from decimal import Decimal
 
 import pytest
 from PySide6.QtWidgets import QAbstractButton, QPushButton
 
+from tests.support.contracts import A_YEAR_LATER, END_OF_TERM, ONLY_RENEWAL, follow_up
 from tests.support.renewals import BACKUP_KEY, NODE_KEYS, RENEWAL_DAY, renewal_project, write_report
 from tests.support.ui.at_offer import finalise
 from tests.support.ui.dropping import drop_files
+from tests.support.ui.waiting import wait_while
 from wizard import api
 from wizard.app import build_services
 from wizard.flow.steps import StepId
@@ -51,10 +54,10 @@ def test_the_card_prices_the_renewal_and_offers_a_common_end_date(seller):
 
 def test_a_new_date_decides_the_tick_and_a_bad_one_changes_nothing(seller):
     open_card(seller, renewal_project(NODE_KEYS, BACKUP_KEY | {"assumed": True}))
-    assert "This due date is assumed" in seller.words()
+    assert "The due dates in amber are assumed" in seller.words()
     seller.fill("existing.subscriptions.1.due", "2027-02-01")
     assert ticks(seller) == [True, True]
-    assert "This due date is assumed" not in seller.words()
+    assert "The due dates in amber are assumed" not in seller.words()
     rows = seller.session.project.existing.subscriptions
     seller.fill("existing.subscriptions.0.due", "2072-03-01")
     seller.press("Tab")
@@ -81,21 +84,25 @@ def test_a_stored_level_becomes_a_row_when_it_is_edited(seller):
 def test_a_renewal_alone_keeps_one_tick_and_skips_the_design(seller):
     card = open_card(seller, renewal_project(BACKUP_KEY))
     view = seller.window.view
-    seller.click(card.only.checkbox)
+    seller.click(card.only)
     seller.click(card.rows.rows[0].tick.checkbox)
     assert ticks(seller) == [True]
     assert "Tick another row first." in seller.words()
-    assert not seller.step(StepId.DESIGN).isEnabled()
-    for step in (StepId.BUDGET, StepId.OFFER):
-        view.go_next()
-        seller.wait()
-        assert view.step is step
+    assert [(button.number, button.title) for button in view.rail.buttons if button.isVisible()] == [
+        (1, "Subscriptions"),
+        (2, "Offer"),
+    ]
+    assert card.rows.rows[0].amount.text() == "1,120"
+    assert view.pages[StepId.EXISTING].renewal.price.total.text().replace("\xa0", " ") == "1,120 EUR"
+    view.go_next()
+    seller.wait()
+    assert view.step is StepId.OFFER
     seller.press("Ctrl+E")
     seller.wait()
     assert seller.session.documents.current == "offer"
     assert not seller.found(QPushButton, "document-slides").isEnabled()
     seller.session.undo()
-    assert seller.step(StepId.DESIGN).isEnabled()
+    assert all(button.isVisible() for button in view.rail.buttons)
 
 
 def test_four_dropped_reports_become_a_finalised_renewal(seller, tmp_path):
@@ -117,11 +124,40 @@ def test_a_follow_up_names_the_sold_hardware_instead_of_an_empty_row(seller, tmp
     seller.window.dialogs.directory = tmp_path
     finalise(seller)
     card = open_card(seller, api.follow_up(seller.session.project, RENEWAL_DAY))
-    equipment = seller.window.view.pages[StepId.EXISTING].equipment
-    assert equipment.installed.text().startswith("Sold with AN-")
-    assert "revision A: 4 nodes, 32 cores and 384 GiB each" in equipment.installed.text()
-    assert not equipment.servers.rows
+    page = seller.window.view.pages[StepId.EXISTING]
+    assert page.sold.sale.text().startswith("Sold with AN-")
+    assert "revision A: 4 nodes, 32 cores and 384 GiB each" in page.sold.installed.text()
+    assert not page.equipment.isVisible()
     assert card.isVisible()
+
+
+def test_each_row_of_a_follow_up_gives_its_price_and_a_renewal_leaves_no_tick_behind(seller):
+    project = follow_up(A_YEAR_LATER, {"workload.groups.0.count": 70})
+    card = open_card(seller, project)
+    page = seller.window.view.pages[StepId.EXISTING]
+    assert wait_while(lambda: page.pricer.prices.renewal is None, 120_000)
+    needs = page.needs
+    extension, renewal, all_new = (row.price.text() for row in (needs.extension, needs.renewal, needs.all_new))
+    assert needs.extension.accessibleName().replace("\xa0", " ") == "An extension for 70 VMs"
+    assert not card.rows.isVisible()
+    assert "presumably due on 9 January 2030" in card.next_due.text().replace("\xa0", " ")
+    for button, total in ((needs.renewal, renewal), (page.renewal.hardware_link, extension), (needs.all_new, all_new)):
+        seller.click(button)
+        seller.wait()
+        assert f"{seller.session.offer_total():,.0f}" == total
+
+
+def test_a_contract_is_a_row_with_its_amount_tick_and_due_date(seller):
+    card = open_card(seller, follow_up(END_OF_TERM, ONLY_RENEWAL))
+    number, row = next(entry for entry in enumerate(card.contracts.rows) if "monitoring" in entry[1].name.text())
+    assert row.amount.text() == "1,713"  # 3 nodes × 47.58 × 12 months
+    total = seller.session.offer_total()
+    seller.click(row.renew.checkbox)
+    seller.wait()
+    assert (total - seller.session.offer_total(), row.amount.text()) == (Decimal("1712.88"), "not yet due")
+    seller.fill(f"existing.contracts.{number}.due", "2027-02-01")
+    contract = seller.session.project.existing.contracts[number]
+    assert (contract.due, contract.assumed, contract.renew) == (date(2027, 2, 1), False, True)
 
 
 def test_the_start_page_leads_to_the_first_row_of_a_renewal(seller):
@@ -136,14 +172,11 @@ def test_the_start_page_leads_to_the_first_row_of_a_renewal(seller):
     assert seller.session.offer_total() == 1650
 
 
-def test_a_row_entered_under_more_is_not_folded_away(seller):
+def test_add_opens_the_subscriptions_of_a_customer_without_proxmox(seller):
     card = open_card(seller, renewal_project(subscriptions=(), hypervisor="vmware", topology=None))
-    more = seller.window.view.pages[StepId.EXISTING].more.button
     assert not card.isVisible()
-    for _ in range(3):
-        seller.click(more)
+    seller.click(seller.found(QPushButton, "open-subscriptions"))
     seller.choose("existing.subscriptions.0.level", "Basic")
     seller.fill("existing.subscriptions.0.count", "12")
     assert seller.session.project.existing.subscriptions[0].count == 12
-    seller.click(more)
     assert card.isVisible()

@@ -9,6 +9,7 @@ from functools import partial
 
 from wizard.choices.configurator.keeping import pricer_of
 from wizard.choices.current_setup.choices import unpriced_bases, with_basis
+from wizard.choices.current_setup.follow_up import can_be_renewed, continues_sale, renewal_change
 from wizard.choices.current_setup.hardware_ways import PlannedCluster, has_reuse_rows, reusable_clusters
 from wizard.choices.current_setup.reuse_questions import SUBJECT_LABELS, ReusePrice, Subject, price_answers
 from wizard.choices.current_setup.switches import SwitchPrices, price_speeds
@@ -38,6 +39,8 @@ class TodayPrices:
     switches: SwitchPrices = field(default_factory=dict)
     rules: PricedChange | None = None
     """The change that keeps the imported anti-affinity rules, or that drops them if they are kept."""
+    renewal: PricedChange | None = None
+    """In a follow-up, the change to an offer that only renews."""
 
 
 def today_prices(
@@ -56,6 +59,8 @@ def today_prices(
             price = price_way(project, cluster, way, size, on)
             yield (prices := replace(prices, ways={**prices.ways, way: price}))
     pricer = pricer_of(project, size(project, on, depth="design"), size, on)
+    if continues_sale(project) and can_be_renewed(project):
+        yield (prices := replace(prices, renewal=pricer.price(renewal_change(on))))
     # Kept servers take about a second for each price. Unless they are kept already, all other prices are quicker.
     last: tuple[Subject, ...] = () if project.existing.keep_nodes else ("nodes",)
     first = [subject for subject in reversed(list(SUBJECT_LABELS)) if subject not in last]

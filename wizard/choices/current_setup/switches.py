@@ -17,6 +17,7 @@ from wizard.model.results.change_pricing import Change, ChangePricer, PricedChan
 from wizard.model.results.design import Design
 from wizard.model.results.ports import OTHER_CONNECTOR_KEY, SLOW_VM_NETWORK_KEYS
 from wizard.model.values.judgement import Level
+from wizard.model.values.scales import round_to_whole
 from wizard.model.values.sentence import Sentence
 from wizard.model.values.text import Text
 from wizard.project.stored_hardware import release_parts
@@ -73,6 +74,18 @@ def price_speeds(pricer: ChangePricer) -> Iterator[SwitchPrices]:
         if ports != selected:
             prices = {**prices, ports: price_speed(pricer, ports)}
             yield prices
+
+
+def describe_largest_saving(prices: SwitchPrices, currency: str) -> Text | None:
+    """Name the speed that lowers the total most, once all are priced."""
+    if len(prices) < len(USUAL_PORTS):
+        return None
+    savings = {ports: priced.difference_net or 0 for ports, priced in prices.items() if priced.design is not None}
+    best = min(savings, key=lambda ports: savings[ports], default=None)
+    if best is None or savings[best] >= 0:
+        return None
+    text = Text("With free ports of {ports}: −{net:number} {currency}")
+    return text.filled(ports=best.label, net=round_to_whole(-savings[best]), currency=currency)
 
 
 def price_speed(pricer: ChangePricer, ports: SwitchPorts) -> PricedChange:

@@ -17,6 +17,7 @@ from wizard.choices.current_setup.hardware_ways import (
 )
 from wizard.engine.existing_servers.verdict import NO_UPGRADE_KEY
 from wizard.engine.topologies.preconditions import UNUSED_STORAGE_KEY
+from wizard.flow.outcome import offered_headline
 from wizard.model.inputs.project import Project
 from wizard.model.inputs.site_settings import default_site_name
 from wizard.model.inputs.stored_inventory import HardwareWay
@@ -45,6 +46,8 @@ class WayPrice:
     loses_on_price: bool = False
     """Whether the offer replaces what the way would keep, because that costs less."""
     effect_on_hand_changes: Text | None = None
+    headline: Text | None = None
+    """The whole offer, as a seller would name it."""
 
 
 def price_way(project: Project, cluster: PlannedCluster, way: HardwareWay, size: SizeFunction, on: date) -> WayPrice:
@@ -76,7 +79,7 @@ def judge_way(
     effect = None
     if priced.basis is not None and priced.basis.project.chosen_parts:
         effect = priced.effect_on_hand_changes
-    return WayPrice(priced.total_net, own, effect_on_hand_changes=effect)
+    return WayPrice(priced.total_net, own, effect_on_hand_changes=effect, headline=offered_headline(assessment))
 
 
 def _can_use_array(project: Project, cluster: PlannedCluster, size: SizeFunction, on: date) -> bool:

@@ -1,4 +1,4 @@
-"""Pictograms of today's equipment and its export. Grey is what the customer has; the accent colour is new."""
+"""Pictograms of today's equipment. Grey is what the customer has; the accent colour is new."""
 
 from __future__ import annotations
 
@@ -34,11 +34,22 @@ def equipment_scene(kept_servers: int, new_servers: int, keeps_array: bool, has_
     return Scene(right + 1, _HEIGHT, tuple(shapes))
 
 
-def export_file_scene() -> Scene:
-    """Draw a sheet of paper with a folded corner."""
-    outline = Line(((13, 0.5), (0.5, 0.5), (0.5, 29), (20.5, 29), (20.5, 8), (13, 0.5), (13, 8), (20.5, 8)), "accent")
-    lines = (Line(((5.5, y), (right, y)), "accent-mid", 1.3) for y, right in ((13, 15.5), (18, 15.5), (23, 12)))
-    return Scene(21.5, 30, (outline, *lines))
+def array_scene() -> Scene:
+    """Draw a stack of three disks."""
+    shapes = (Rect(0.5, top, _ARRAY_WIDTH, 8, "accent-mid", "accent", 3.5, 0.8) for top in (0.5, 8.5, 16.5))
+    return Scene(_ARRAY_WIDTH + 1, _HEIGHT, tuple(shapes))
+
+
+def switch_scene() -> Scene:
+    """Draw a switch with its ports."""
+    ports = (Rect(left, 11, 4, 3.5, "accent-mid", "accent", 0.6, 0.6) for left in range(6, 50, 7))
+    return Scene(59, _HEIGHT, (Rect(0.5, 6.5, 57, 12, "paper", "accent", 2.5, 0.8), *ports))
+
+
+def subscription_scene() -> Scene:
+    """Draw a card with two lines of text."""
+    lines = (Line(((6, y), (right, y)), "accent-mid", 1.3) for y, right in ((10, 27), (15, 20)))
+    return Scene(34, _HEIGHT, (Rect(0.5, 2, 32, 21, "paper", "accent", 2.5, 0.8), *lines))
 
 
 def _colours(*, is_new: bool) -> tuple[ColourRole, ColourRole]:

@@ -1,4 +1,4 @@
-"""Notes on items that seem to recur but are charged once, and on a lessor's factor that seems wrong."""
+"""Checks of what recurs: an item's billing, the quantities of a renewal, and a lessor's factor."""
 
 from __future__ import annotations
 
@@ -6,8 +6,10 @@ from collections.abc import Iterator
 from decimal import Decimal
 
 from wizard.model.sales.offer import Offer, Remark
+from wizard.model.sales.quantity_rules import count_quantity, count_vms, describe_unknown_count
 from wizard.model.values.text import Text
 from wizard.offer.defaults import offer_defaults
+from wizard.offer.items.contracts import decided_contracts, offered_quantity
 
 
 def check_billing(offer: Offer) -> Iterator[Remark]:
@@ -26,6 +28,33 @@ def check_billing(offer: Offer) -> Iterator[Remark]:
             continue
         text = Text("“{name}” says “{period}”, but is charged once. If it recurs, change its Billing under Details.")
         yield Remark("note", text.filled(name=item.text[:80], period=find_period(item.text)), item.id, subject="prices")
+
+
+def check_renewed_quantities(offer: Offer) -> Iterator[Remark]:
+    """Ask for each quantity that a renewal cannot count, and name those that are or could be lower than before."""
+    project = offer.project
+    if not offer.draft:
+        return
+    contracts = decided_contracts(project, offer.date)
+    counted = {line.key for line in offer.lines if line.own and line.counted}
+    for item in project.offer.positions:
+        if item.id not in counted:
+            continue
+        if item.follows is not None and count_quantity(item, project, offer.sized.configuration) is None:
+            yield Remark("blocker", describe_unknown_count(item), item.id, subject="prices")
+            continue
+        held = sum(row.quantity for row in contracts if row.key == item.id and row.is_renewed)
+        if (offered := offered_quantity(item, contracts)) < held:
+            text = Text("“{name}” is renewed for {n:number}, although {held:number} are under contract.")
+            yield Remark("note", text.filled(name=item.text[:80], n=offered, held=held), item.id)
+    sale = project.existing.sold_with
+    sized = dict.fromkeys(row.text for row in contracts if row.part and row.is_renewed)
+    if sized and sale is not None and sale.vms is not None and 0 < count_vms(project) < sale.vms:
+        text = Text(
+            "The customer now has {n:VM|VMs} instead of {before}. These items are renewed in full, but could perhaps "
+            "be reduced: {names}."
+        )
+        yield Remark("note", text.filled(n=count_vms(project), before=sale.vms, names="; ".join(sized)))
 
 
 def describe_leasing_doubt(offer: Offer) -> Text | None:

@@ -373,9 +373,9 @@ def without_proposed_services(project: Project) -> Project:
 
 def with_current_services(project: Project, hardware: Configuration) -> Project:
     """Return the project whose custom items fit this hardware: proposed services, and quantities that follow it."""
-    if project.existing.renewal_only:  # Nothing is sized that they could follow.
-        return project
-    return with_current_quantities(_with_current_days(project, hardware), hardware)
+    if not project.existing.renewal_only:  # Otherwise the proposed services rest as they are.
+        project = _with_current_days(project, hardware)
+    return with_current_quantities(project, hardware)
 
 
 def _with_current_days(project: Project, hardware: Configuration) -> Project:

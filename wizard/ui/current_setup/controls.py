@@ -13,6 +13,7 @@ GAP: Final = 10
 """Distance between the step's cards and tiles, which are to fit on one screen."""
 _HEADER_HEIGHT: Final = 24
 """That of a link, so that headings with and without one are in line."""
+PICTURE_WIDTH: Final = 140
 CHOOSE: Final = Text("Choose …")
 
 

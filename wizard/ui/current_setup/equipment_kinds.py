@@ -40,7 +40,7 @@ _OWN_FABRICS: Final = ("fc", "sas", "sas-enclosure")
 
 @dataclass(frozen=True)
 class RowTick:
-    """A check box at the end of each stored row."""
+    """A check box of each stored row."""
 
     key: str
     title: Text
@@ -65,10 +65,12 @@ class EquipmentKind:
     store: Callable[[Project, Mapping[str, Any], int], Project]
     remove: Callable[[Project, int], Project]
     tick: RowTick | None = None
+    is_priced: bool = False
+    """Whether a row begins with its tick, and ends with an amount that the owner of the list fills in."""
     asked_if: Mapping[str, Callable[[Project, Any], bool]] = field(default_factory=dict)
     """For a column that only some rows have, whether a row has it. The row is None until it is stored."""
     doubts: Mapping[str, Callable[[Any], Text | None]] = field(default_factory=dict)
-    """For a column whose value may be assumed, what a stored row says about that."""
+    """For a column whose value may be assumed, what a screen reader says about its amber frame."""
     remarks: Callable[[Project, Any], Iterable[Text]] = lambda project, row: ()
     """What a stored row says about those of its details that are not used."""
 

@@ -43,15 +43,16 @@ class EquipmentList(QWidget):
         self._details = EquipmentDetails(session, kind)
         self._details.setParent(self)
         self._details.hide()
-        self._captions = EquipmentCaptions(kind)
+        self.captions = EquipmentCaptions(kind)
         self._rows_layout = QVBoxLayout()
         self._rows_layout.setSpacing(6)
         self.paste_error = create_label("", "error", wrap=True)
         self.column = QVBoxLayout(self)
         self.column.setContentsMargins(0, 0, 0, 0)
         self.column.setSpacing(5)
-        self.column.addWidget(create_label(localise(kind.title), "heading"))
-        self.column.addWidget(self._captions)
+        self.heading = create_label(localise(kind.title), "heading")
+        self.column.addWidget(self.heading)
+        self.column.addWidget(self.captions)
         self.column.addLayout(self._rows_layout)
         self.column.addWidget(self.paste_error)
         self._add_foot()
@@ -61,7 +62,7 @@ class EquipmentList(QWidget):
         self._hint = create_label(localise(self._kind.hint), "caption", wrap=True)
         self.add_button = create_button(tr("Add a row"), "link", name=f"add-{self._kind.path}")
         self.add_button.setAccessibleDescription(localise(self._kind.title))
-        self.add_button.clicked.connect(self._on_add)
+        self.add_button.clicked.connect(self.add_row)
         self.show_all = create_button("", "link", name=f"all-{self._kind.path}")
         self.show_all.clicked.connect(self._on_show_all)
         self.foot = QHBoxLayout()
@@ -90,8 +91,8 @@ class EquipmentList(QWidget):
             self._open_faulty_details()
         else:
             self._details.show_row(self._open)
-        self._captions.show_columns(project, self.rows.values())
-        self._captions.setVisible(bool(self.rows))
+        self.captions.show_columns(project, self.rows.values())
+        self.captions.setVisible(bool(self.rows))
         self._show_foot(count)
 
     def _rejected_by_row(self) -> list[tuple[int, str]]:
@@ -176,7 +177,8 @@ class EquipmentList(QWidget):
         if self._open is not None:
             self.rows[self._open].details.button.setChecked(False)
 
-    def _on_add(self) -> None:
+    def add_row(self) -> None:
+        """Put the focus into an empty row at the end."""
         self._added = self._count()
         self.refresh()
         self.rows[self._added].focus_first_field()

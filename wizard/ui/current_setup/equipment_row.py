@@ -6,7 +6,7 @@ from collections.abc import Iterable, Mapping
 from typing import Final
 
 from PySide6.QtCore import Qt, Signal
-from PySide6.QtWidgets import QFrame, QHBoxLayout, QSizePolicy, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QFrame, QHBoxLayout, QLabel, QSizePolicy, QVBoxLayout, QWidget
 
 from wizard.model.inputs.project import Project
 from wizard.ui.current_setup.equipment_kinds import EquipmentKind, RowTick
@@ -18,9 +18,12 @@ from wizard.ui.widgets.fields.form import CheckField, ValueAccessor
 from wizard.ui.widgets.fields.record_fields import PartLine, RecordFields
 
 _BUTTONS_WIDTH: Final = 100
-_REMOVE_WIDTH: Final = 30
+REMOVE_WIDTH: Final = 30
 FIELD_GAP: Final = 7
 _TICK_SHARE: Final = 130
+TICK_WIDTH: Final = 24
+DATE_WIDTH: Final = 104
+AMOUNT_WIDTH: Final = 92
 _MIN_WIDTHS: Final = {
     "count": 46,
     "kind": 136,
@@ -29,14 +32,13 @@ _MIN_WIDTHS: Final = {
     "redundant": 112,
     "site": 100,
     "tick": 96,
-    "due": 96,
 }
 """These cells do not give way in a narrow window, or their text would be cut off."""
 
 
 def buttons_width(kind: EquipmentKind) -> int:
     """Return the width of the buttons at the end of a row."""
-    return _BUTTONS_WIDTH if kind.details else _REMOVE_WIDTH
+    return _BUTTONS_WIDTH if kind.details else REMOVE_WIDTH
 
 
 def _line_up(kind: EquipmentKind, cells: Mapping[str, QWidget], buttons: QWidget) -> QHBoxLayout:
@@ -45,7 +47,14 @@ def _line_up(kind: EquipmentKind, cells: Mapping[str, QWidget], buttons: QWidget
     line = QHBoxLayout()
     line.setContentsMargins(0, 0, 0, 0)
     line.setSpacing(FIELD_GAP)
+    fixed_widths = {"tick": TICK_WIDTH, "due": DATE_WIDTH, "amount": AMOUNT_WIDTH} if kind.is_priced else {}
+    if kind.is_priced:
+        cells = {"tick": cells["tick"], **cells}
     for key, cell in cells.items():
+        if key in fixed_widths:
+            cell.setFixedWidth(fixed_widths[key])
+            line.addWidget(cell)
+            continue
         policy = cell.sizePolicy()
         policy.setHorizontalPolicy(QSizePolicy.Policy.Ignored)
         cell.setSizePolicy(policy)
@@ -54,6 +63,14 @@ def _line_up(kind: EquipmentKind, cells: Mapping[str, QWidget], buttons: QWidget
     buttons.setFixedWidth(buttons_width(kind))
     line.addWidget(buttons)
     return line
+
+
+def create_amount_label(role: str = "label") -> QLabel:
+    """Create the cell for the amount of a priced row."""
+    label = create_label("", role, wrap=True)
+    label.setFixedWidth(AMOUNT_WIDTH)
+    label.setAlignment(Qt.AlignmentFlag.AlignRight | Qt.AlignmentFlag.AlignVCenter)
+    return label
 
 
 def _slot_for(widget: QWidget) -> QWidget:
@@ -77,6 +94,9 @@ class EquipmentCaptions(QWidget):
         cells: dict[str, QWidget] = dict(self._labels)
         if kind.tick is not None:
             cells["tick"] = QWidget()
+        self.amount = create_amount_label("caption")
+        if kind.is_priced:
+            cells["amount"] = self.amount
         self.setLayout(_line_up(kind, cells, QWidget()))
 
     def show_columns(self, project: Project, rows: Iterable[EquipmentRow]) -> None:
@@ -111,6 +131,9 @@ class EquipmentRow(QFrame):
         if kind.tick is not None:
             self.tick = self._create_tick(kind.tick, path)
             self._cells["tick"] = _slot_for(self.tick)
+        self.amount = create_amount_label()
+        if kind.is_priced:
+            self._cells["amount"] = self.amount
         self.details = LinkedSection(tr("Details"), name=f"details-{path}", has_arrow=True)
         self.details.body.setContentsMargins(0, 6, 0, 2)
         self.details.toggled.connect(self._on_details_toggled)
@@ -122,6 +145,8 @@ class EquipmentRow(QFrame):
         column.setSpacing(0)
         column.addLayout(_line_up(kind, self._cells, self._create_buttons()))
         column.addWidget(self.message)
+        if self.tick is not None and kind.is_priced:
+            column.addWidget(self.tick.leave_only_box())
         column.addWidget(self.details)
 
     def _create_tick(self, tick: RowTick, path: str) -> CheckField:
@@ -174,16 +199,13 @@ class EquipmentRow(QFrame):
             if stored is not None:
                 self.tick.refresh()
 
-    def _mark_doubts(self) -> str:
-        """Frame the assumed values of a stored row in amber, and return what is to be said about them."""
-        sentences = []
+    def _mark_doubts(self) -> None:
+        """Frame the assumed values of a stored row in amber."""
         for key, describe in self._kind.doubts.items():
             if (doubt := describe(self.record.stored)) is not None:
                 control = not_none(self.record.fields[key].focusProxy())
                 set_style_property(control, "unanswered", True)
                 control.setAccessibleDescription(localise(doubt))
-                sentences.append(localise(doubt))
-        return " ".join(sentences)
 
     def _show_state(self) -> None:
         record = self.record
@@ -196,7 +218,7 @@ class EquipmentRow(QFrame):
         elif record.problem.is_incomplete:
             message = tr("This row is incomplete, so it is not used yet. Fill in the marked fields, or remove the row.")
         elif is_stored and record.rejected is None:
-            message = self._mark_doubts()
+            self._mark_doubts()
         is_invalid = bool(record.problem.message) and not record.problem.is_incomplete
         set_style_property(self.message, "level", "blocker" if is_invalid else "warning")
         show_text(self.message, message)

@@ -8,6 +8,7 @@ from typing import Final
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QHBoxLayout, QVBoxLayout, QWidget
 
+from wizard.choices.current_setup.follow_up import continues_sale
 from wizard.choices.current_setup.overview import (
     EstateFigure,
     asks_purchase_year,
@@ -144,7 +145,8 @@ class EstateCard(Card):
         project = self._session.project
         self.plan.refresh()
         self.drives.refresh()
-        self.setVisible(has_imported_estate(project) or bool(project.existing.datastores))
+        is_imported = has_imported_estate(project) or bool(project.existing.datastores)
+        self.setVisible(is_imported and not (continues_sale(project) or project.existing.renewal_only))
         if (sites := [None, *list_sites(project)]) != self._sites:
             self._sites = sites
             self.place.clear()

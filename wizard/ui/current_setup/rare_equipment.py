@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Final
 
+from wizard.choices.current_setup.follow_up import continues_sale
 from wizard.choices.current_setup.hardware_ways import PlannedCluster, has_reuse_rows, reusable_clusters
 from wizard.choices.current_setup.overview import has_imported_hosts
 from wizard.choices.current_setup.reuse_questions import MAX_COUNTS, RETIRE_PATH, count_servers
@@ -31,7 +32,7 @@ _IMPORTED_PATHS: Final = (
 
 
 class RareEquipment(MoreSection):
-    """The witness, an unusual switch speed and what to retire. After an import, the page adds the rows of equipment."""
+    """The witness, an unusual switch speed and what to retire. The page may add the rows of equipment."""
 
     def __init__(self, session: Session) -> None:
         card = Card()
@@ -60,7 +61,10 @@ class RareEquipment(MoreSection):
         self._keep.refresh()
         self.unnamed_paths = () if _SPEED_PATH in self._session.rejected_inputs else (_SPEED_PATH,)
         self.unnamed_paths += (CONNECTOR_PATH, SUBSCRIPTIONS_PATH)
-        if has_imported_hosts(project):
+        if continues_sale(project):
+            self.unnamed_paths += _IMPORTED_PATHS
+            self.topics = tr("Further equipment, witness")
+        elif has_imported_hosts(project):
             self.unnamed_paths += _IMPORTED_PATHS
             self.topics = tr("Details of servers and storage, witness, other switch speeds")
         elif asks_to_retire:
@@ -69,7 +73,7 @@ class RareEquipment(MoreSection):
             self.topics = tr("Witness, other switch speeds, an offer for backup only")
         else:
             self.topics = tr("Witness, other switch speeds")
-        if not asks_for_subscriptions(project):
+        if has_imported_hosts(project) and not asks_for_subscriptions(project):
             self.topics = tr("{topics}, Proxmox subscriptions", topics=self.topics)
         super().refresh()
 

@@ -27,7 +27,7 @@ _SOCKETS_PER_KEY: Final = (1, 2, 4, 8)
 
 
 @dataclass(frozen=True)
-class _DueDateCodec(DateCodec):
+class DueDateCodec(DateCodec):
     today: Callable[[], date]
 
     def parse(self, text: str, language: Language) -> date | None:
@@ -70,8 +70,8 @@ def subscription_kind(today: Callable[[], date]) -> EquipmentKind:
             EditableColumn("product", Text("Product"), TextCodec(), 150, options=_product_options),
             EditableColumn("count", Text("Count"), integer, 55, numeric=True),
             EditableColumn("level", Text("Level"), TextCodec(), 125, options=_level_options),
-            EditableColumn("sockets", Text("Sockets each"), integer, 90, options=_socket_options),
-            EditableColumn("due", Text("Due on"), _DueDateCodec(today), 110),
+            EditableColumn("sockets", Text("Sockets each"), integer, 70, options=_socket_options),
+            EditableColumn("due", Text("Due on"), DueDateCodec(today), 110),
         ),
         required=("count", "level"),
         details=(),
@@ -86,6 +86,7 @@ def subscription_kind(today: Callable[[], date]) -> EquipmentKind:
             is_asked=lambda project, row: row.due is not None,
             store=lambda project, is_ticked, row: with_row_renewed(project, is_ticked, row, today()),
         ),
+        is_priced=True,
         asked_if={"sockets": _has_sockets},
         doubts={"due": _describe_assumed_date},
     )

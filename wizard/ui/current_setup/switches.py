@@ -72,6 +72,9 @@ class ExistingSwitches(QFrame):
         session.assessed.connect(self.refresh)
         self.refresh()
 
+    def focus_choice(self) -> None:
+        next(button for button in self.segments.buttons.values() if button.isChecked()).setFocus()
+
     def show_prices(self, prices: TodayPrices) -> None:
         """Show the prices that are known for the session's project."""
         self._prices = prices.switches

@@ -7,6 +7,7 @@ from typing import Final, get_args
 from PySide6.QtCore import Qt, Signal
 
 from wizard.choices.current_setup.array_outlook import clusters_to_decide
+from wizard.choices.current_setup.follow_up import continues_sale
 from wizard.choices.current_setup.hardware_ways import PlannedCluster, has_reuse_rows
 from wizard.choices.current_setup.prices import TodayPrices
 from wizard.choices.current_setup.verdict import describe_verdict
@@ -83,7 +84,8 @@ class HardwareWays(DecisionCard):
         for reusable in self._clusters:
             self.selector.addItem(tr("{location}: {text}", location=reusable.label, text=reusable.title(reusable.way)))
         self.selector.setCurrentIndex(places.index(selected.place) if selected and selected.place in places else 0)
-        self.setVisible(bool(places or (project.workload.groups and project.existing.servers)))
+        has_equipment = bool(places or (project.workload.groups and project.existing.servers))
+        self.setVisible(has_equipment and not (continues_sale(project) or project.existing.renewal_only))
         self.selector.setVisible(len(places) > 1)
         has_rows = has_reuse_rows(self._clusters)
         self.rows.show_clusters(self._clusters)

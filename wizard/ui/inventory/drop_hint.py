@@ -1,13 +1,14 @@
-"""An empty-state placeholder that explains which files can be dropped and how they are used."""
+"""Empty-state placeholders that explain which files can be dropped and how they are used."""
 
 from __future__ import annotations
 
 from PySide6.QtCore import Qt
-from PySide6.QtWidgets import QFrame, QSizePolicy, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QFrame, QLabel, QSizePolicy, QVBoxLayout, QWidget
 
 from wizard.documents.drawings.scene import Scene
 from wizard.ui.widgets.base import create_label
 from wizard.ui.widgets.graphics.drawing import PIXELS_PER_POINT, Pictogram
+from wizard.ui.widgets.graphics.tile import TileButton
 
 
 class DropHint(QFrame):
@@ -35,3 +36,14 @@ class DropHint(QFrame):
     def add(self, widget: QWidget) -> None:
         """Add a widget below the text."""
         self._column.insertWidget(self._column.count() - 1, widget, 0, Qt.AlignmentFlag.AlignHCenter)
+
+
+class DropButton(TileButton):
+    """A low dashed frame that can also be clicked to choose the files."""
+
+    def __init__(self, heading: str, description: str, name: str) -> None:
+        super().__init__(heading, description, name=name, role="tile-drop")
+        self._column.setContentsMargins(28, 28, 28, 28)
+        self.setSizePolicy(QSizePolicy.Policy.Expanding, QSizePolicy.Policy.Fixed)
+        for label in self.findChildren(QLabel):
+            label.setAlignment(Qt.AlignmentFlag.AlignCenter)

@@ -23,6 +23,7 @@ from wizard.offer.items.subscription_prices import (
 )
 from wizard.prices.catalogue.effect import catalogue_effect
 from wizard.prices.catalogue.part_edits import renew_subscription_prices, reseller_discount
+from wizard.ui.offer.catalogue_change import save_catalogue_change
 from wizard.ui.offer.price_effect import PriceEffectLabel
 from wizard.ui.state.session import Session
 from wizard.ui.text import i18n
@@ -183,6 +184,12 @@ class SubscriptionForm(QDialog):
     def _go_to(field: LineEdit) -> None:
         field.setFocus()
         field.selectAll()
+
+
+def open_subscription_form(session: Session, owner: QWidget) -> None:
+    """Ask for Proxmox's prices, and save them in the catalogue that is in use."""
+    save = partial(save_catalogue_change, session, name=RENEW_SUBSCRIPTIONS)
+    SubscriptionForm(session, session.services.sizer().catalogue, save, owner.window()).open()
 
 
 def _parse_field(field: LineEdit, codec: FieldCodec) -> Any:

@@ -10,7 +10,7 @@ from PySide6.QtGui import QColor, QFont, QFontMetrics, QKeyEvent, QPainter, QPai
 from PySide6.QtWidgets import QAbstractButton, QSizePolicy, QVBoxLayout, QWidget
 
 from wizard.flow.outcome import estimate_price
-from wizard.flow.steps import BUDGET_VERDICT, NOT_NEEDED, StepId, StepProblem, WizardStep, is_step_used, shown_steps
+from wizard.flow.steps import BUDGET_VERDICT, StepId, StepProblem, WizardStep, is_step_used, shown_steps, step_title
 from wizard.model.labels.names import join_texts
 from wizard.model.values.text import Text
 from wizard.ui import theme
@@ -30,7 +30,6 @@ _PADDING = 12
 _BADGE_SIZE: Final = 22.0
 _TEXT_X: Final = 50
 _TEXT_END: Final = 4
-_DISABLED_OPACITY: Final = 0.5
 
 
 class StepButton(QAbstractButton):
@@ -53,15 +52,14 @@ class StepButton(QAbstractButton):
 
     def show_state(self, state: str, note: str, reason: str, *, current: bool) -> None:
         """Show the step's state (done, open, question or wrong), as text as well as colour."""
-        new_state = (state, note, reason, current)
+        new_state = (self.number, self.title, state, note, reason, current)
         if new_state == self._last_state:
             return
         self._last_state = new_state
         self.state = state
         self.note = note
         self.current = current
-        title = localise(self.step.title)
-        self.title = title
+        title = self.title
         state_text = {"done": tr("done"), "question": tr("open question"), "wrong": tr("needs attention"), "open": ""}[
             state
         ]
@@ -93,9 +91,7 @@ class StepButton(QAbstractButton):
     def paintEvent(self, event: QPaintEvent) -> None:
         """Draw the step."""
         painter = QPainter(self)
-        if not self.isEnabled():
-            painter.setOpacity(_DISABLED_OPACITY)
-        background = "hover" if self.underMouse() and self.isEnabled() else None
+        background = "hover" if self.underMouse() else None
         draw_background(painter, self, "accent-soft" if self.current else background)
         self._draw_badge(painter)
         self._draw_labels(painter)
@@ -202,11 +198,13 @@ class StepRail(QWidget):
     def refresh(self) -> None:
         """Show the state of every step."""
         session = self._session
+        used = [button for button in self.buttons if is_step_used(session.project, button.step.id)]
         for index, button in enumerate(self.buttons):
-            button.setEnabled(is_step_used(session.project, button.step.id))
-            if not button.isEnabled():
-                button.show_state("open", localise(NOT_NEEDED), "", current=False)
+            button.setVisible(button in used)
+            if button not in used:
                 continue
+            button.number = used.index(button) + 1
+            button.title = localise(step_title(session.project, button.step))
             problems = self._shown_problems(button.step)
             blocking = [problem for problem in problems if problem.blocking]
             state = self._state(button.step, problems)
@@ -231,7 +229,7 @@ class StepRail(QWidget):
         """Return whether the project is new, and so must not greet the user with an error."""
         session = self._session
         existing = session.project.existing
-        has_input = bool(existing.subscriptions) if existing.renewal_only else session.project.can_be_sized
+        has_input = bool(existing.held.rows) if existing.renewal_only else session.project.can_be_sized
         return not has_input and not session.rejected_inputs and session.navigation.visited <= {step.id}
 
     def _shown_problems(self, step: WizardStep) -> list[StepProblem]:
@@ -263,7 +261,7 @@ class StepRail(QWidget):
     def keyPressEvent(self, event: QKeyEvent) -> None:
         """Move the focus up and down."""
         move = {Qt.Key.Key_Down: 1, Qt.Key.Key_Up: -1}.get(Qt.Key(event.key()))
-        buttons = [button for button in self.buttons if button.isEnabled()]
+        buttons = [button for button in self.buttons if not button.isHidden()]
         focused = next((number for number, button in enumerate(buttons) if button.hasFocus()), None)
         if move is None or focused is None:
             super().keyPressEvent(event)

@@ -6,12 +6,14 @@ from typing import Final
 
 from wizard.flow.steps import (
     WIZARD_STEPS,
+    StepId,
     StepProblem,
     WizardStep,
     is_step_used,
     shown_step,
     shown_steps,
     step_for_field,
+    step_title,
 )
 from wizard.model.values.text import Text
 from wizard.self_assessment.questionnaire.open_answers import customer_problems
@@ -63,7 +65,7 @@ def first_blocked_step(session: Session) -> WizardStep | None:
 def blocking_problems(session: Session) -> tuple[Text, ...]:
     """Return the problems that must be fixed before sending, each prefixed with its step."""
     return tuple(
-        Text("{step}: {problem}", step=step.title, problem=problem.text)
+        Text("{step}: {problem}", step=step_title(session.project, step), problem=problem.text)
         for step in shown_steps(plain=session.plain)
         for problem in step_problems(session, step)
         if problem.blocking
@@ -89,7 +91,10 @@ def _describe_rejected(path: str, rejected: RejectedInput) -> Text:
 
 
 def _is_shown_at(session: Session, path: str, step: WizardStep) -> bool:
-    return shown_step(step_for_field(path), plain=session.plain).id is step.id
+    owner = step_for_field(path)
+    if not is_step_used(session.project, owner) and path not in session.rejected_inputs:
+        owner = StepId.EXISTING  # A fault that prevents a renewal must show on one of its steps.
+    return shown_step(owner, plain=session.plain).id is step.id
 
 
 def _has_blocking_step(session: Session) -> bool:

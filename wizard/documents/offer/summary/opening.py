@@ -12,6 +12,7 @@ from wizard.model.results.design import Design
 from wizard.model.results.existing import has_ended
 from wizard.model.results.findings import THIN_VOLUMES_KEY
 from wizard.model.sales.offer import Offer
+from wizard.model.sales.quantity_rules import count_vms
 from wizard.model.sales.vm_counts import vm_counts
 from wizard.model.values.text import Text
 
@@ -76,13 +77,25 @@ def describe_system(facts: DealFacts) -> Text:
     return target.filled(n=facts.servers, sites=facts.site_count)
 
 
+def _describe_earlier_sale(offer: Offer) -> Iterator[Text]:
+    sale = offer.project.existing.sold_with
+    if sale is None or sale.vms is None:
+        return
+    added = count_vms(offer.project) - sale.vms
+    if added > 0:
+        yield Text("{n:VM was|VMs were} added since offer {number}.", n=added, number=sale.number)
+    else:
+        yield Text("This offer follows offer {number}.", number=sale.number)
+
+
 def describe_other_vms(offer: Offer) -> Iterator[Text]:
-    """Yield how many VMs stay powered off, are left out or have an estimated size."""
+    """Yield how many VMs are new since an earlier sale, stay powered off, are left out or have an estimated size."""
     project = offer.project
     counts = vm_counts(offer)
+    yield from _describe_earlier_sale(offer)
     if counts.powered_off:
         yield Text("{n:more VM stays|more VMs stay} powered off, and only the disks are counted.", n=counts.powered_off)
-    if counts.left_out:
+    if counts.left_out and project.existing.sold_with is None:  # The migration was part of the earlier sale.
         yield Text("{n:VM on your list is|VMs on your list are} not migrated.", n=counts.left_out)
     if estimated := project.inventory and project.inventory.count_estimated(project.workload.groups):
         yield Text("The size of {n:VM|VMs} is estimated.", n=estimated)

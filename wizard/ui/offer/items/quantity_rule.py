@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
+from decimal import Decimal
 from typing import Any, Final
 
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QHBoxLayout, QWidget
 
-from wizard.model.inputs.offer_terms import QuantityBasis, QuantityRule
+from wizard.model.inputs.offer_terms import OwnPosition, QuantityBasis, QuantityRule
 from wizard.model.inputs.project import Project
 from wizard.model.sales.offer import Offer, OfferLine
 from wizard.model.sales.quantity_rules import CountedQuantity, count_quantity, describe_count
@@ -85,8 +86,10 @@ class QuantityRuleField(FormField):
     def _rule_value(self, project: Project, name: str) -> Any:
         return getattr(self._rule(project), name, None)
 
-    def _counted(self, project: Project, rule: QuantityRule) -> CountedQuantity:
-        return count_quantity(rule, project, self._hardware)
+    def _counted(self, project: Project) -> CountedQuantity | None:
+        position = position_terms(project, self._line)
+        assert isinstance(position, OwnPosition)
+        return count_quantity(position, project, self._hardware)
 
     def _with_rule(self, project: Project, **changes: Any) -> Project:
         fields = dict(self._rule(project) or {})
@@ -99,7 +102,8 @@ class QuantityRuleField(FormField):
         if rule is None:
             return project
         # The quantity stays as it is shown.
-        return change_position(project, self._line, quantity=self._counted(project, rule).quantity)
+        counted = self._counted(project)
+        return change_position(project, self._line, quantity=Decimal(1) if counted is None else counted.quantity)
 
     def is_set(self) -> bool:
         return self._rule(self.session.project) is not None
@@ -113,11 +117,16 @@ class QuantityRuleField(FormField):
         for widget in (self.each, self._per, self.pack):
             widget.setVisible(rule is not None)
         self._hint = ""
-        if rule is not None:
-            quantity, count = self._counted(project, rule)
+        counted = None if rule is None else self._counted(project)
+        if rule is not None and counted is None:
+            self._hint = tr("This renewal does not know that number. Enter the quantity in the table.")
+        elif rule is not None and counted is not None:
+            quantity, count = counted
             text = Text("{quantity:number} for {count}. Follows the design.")
             if not quantity:
                 text = Text("{quantity:number} for {count}, so the documents leave it out.")
+            elif rule.basis == "new-node" and any(row.key == self._line.key for row in project.existing.contracts):
+                text = Text("{quantity:number} for {count} and the nodes of earlier sales.")
             self._hint = localise(text.filled(quantity=quantity, count=describe_count(rule.basis, count)))
         rejected = (self.session.rejected_inputs.get(field.path) for field in (self.each, self.pack))
         self.show_error(next((entry.message for entry in rejected if entry is not None), ""))

@@ -394,6 +394,14 @@ class CheckField(FormField):
         self._message.setIndent(30)
         self._column.addStretch(1)
 
+    def leave_only_box(self) -> QWidget:
+        """Drop the label, for a narrow cell of a table. Return the error message, which the caller has to place."""
+        self.checkbox.setText("")
+        self.checkbox.setToolTip(localise(self.name))
+        self._column.removeWidget(self._message)
+        self._column.insertStretch(0, 1)
+        return self._message
+
     def refresh(self) -> None:
         """Show the project's value, or the model's default if it is unspecified."""
         set_checked_silently(self.checkbox, bool(self.value()))
