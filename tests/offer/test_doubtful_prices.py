@@ -83,11 +83,21 @@ def test_the_sellers_day_rate_is_not_asked_about(rate, is_own):
 def test_subscriptions_that_were_confirmed_before_the_list_ended_are_asked_about_again():
     deal = binding_deal()
     amount = 3 * sum(line.net for line in deal.offer.lines if line.group == "subscriptions")
-    assert doubts(deal, date(2027, 1, 10)) == []
-    assert doubts(deal, date(2027, 1, 11)) == [
-        f"The subscriptions cost {amount:,.2f} EUR at Proxmox’s list prices, which ended on 10 January 2027."
-    ]
-    assert_asked_once(deal, AFTER_THE_LIST)
+    assert not list(open_points(offer_on(deal, date(2027, 1, 10))))
+    day = date(2027, 1, 11)
+    (point,) = open_points(offer_on(confirm(deal, day), day))
+    assert (str(point.action), *map(str, point.reasons)) == (
+        "Update Proxmox prices",
+        f"The subscriptions cost {amount:,.2f} EUR at Proxmox’s list prices, which ended on 10 January 2027.",
+    )
+
+
+def test_the_question_about_accessories_leaves_expired_subscriptions_open():
+    deal = deal_of(3, customer__name="Imaginary Ltd", availability__ha=False)
+    deal.terms(mode="binding", vendor="Example IT", warranty="3 years, next business day")
+    offer = offer_on(confirm(enter(deal, "unit_net"), AFTER_THE_LIST), AFTER_THE_LIST)
+    assert (price_question(offer), offer.sendable) == (None, False)
+    assert [str(point.action) for point in open_points(offer)] == ["Update Proxmox prices"]
 
 
 def test_a_cost_without_a_last_day_is_asked_about_after_thirty_days():
@@ -125,13 +135,17 @@ def test_the_terminal_finalises_only_once_the_prices_are_confirmed(tmp_path, cap
     command += ["--on", str(AFTER_THE_LIST), "--formats", "csv"]
     assert cli.main(command) == 2
     warnings = " ".join(capsys.readouterr().err.split())
-    assert len(expected) == 3
+    assert len(expected) == 2
     assert all(" ".join(doubt.split()) in warnings for doubt in expected)
     assert "add --accept prices" in warnings
     assert "rackwright prices --set pve-" in warnings
     assert not (tmp_path / "out").exists()
     assert cli.main([*command, "--accept", "link"]) == 2
-    assert cli.main([*command, "--accept", "prices"]) == 0
+    assert cli.main([*command, "--accept", "prices"]) == 2
+    assert "prices --confirm-subscriptions" in " ".join(capsys.readouterr().err.split())
+    catalogue = str(tmp_path / "catalogue.json")
+    assert cli.main(["prices", "--confirm-subscriptions", "--out", catalogue, "--on", str(AFTER_THE_LIST)]) == 0
+    assert cli.main([*command, "--accept", "prices", "--catalogue", catalogue]) == 0
     (sent,) = read_project(tmp_path / "deal.rackwright").revisions
     assert (sent.total_net, sent.configuration) == (deal.total, deal.hardware)
 
@@ -145,7 +159,8 @@ def test_a_bid_waits_for_the_same_confirmation(tmp_path, capsys):
     for flags, is_asked in (([], True), (["--accept", "prices"], False)):
         cli.main([*command, *flags])
         checklist = next(tmp_path.glob("*hecklist.txt")).read_text(encoding="utf-8")
-        assert ("[!] The subscriptions cost" in checklist) == is_asked
+        assert "[!] The subscriptions cost" in checklist, "only the update of Proxmox's prices settles this"
+        assert ("[!] The services cost" in checklist) == is_asked
         assert ("--accept prices" in capsys.readouterr().err) == is_asked
 
 

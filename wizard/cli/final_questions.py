@@ -23,7 +23,7 @@ from wizard.offer.checks.open_points import (
 )
 from wizard.offer.editing.confirmation import confirm_prices, price_question
 from wizard.offer.items.list_prices import keep_typed_prices
-from wizard.offer.items.subscription_list import has_ended_subscriptions, subscription_warnings
+from wizard.offer.items.subscription_list import UPDATE_PROXMOX_PRICES, subscription_warnings
 
 _HINTS: Final[dict[Question, Text]] = {
     "prices": Text("If these prices hold, add --accept prices."),
@@ -60,11 +60,13 @@ def with_accepted(
 def describe_open_questions(project: Project, offer: Offer, size: SizeFunction) -> Iterator[Text]:
     """Yield each open question on an internal offer, followed by the flag or the command that answers it."""
     for point in _open_points(project, offer, size):
+        if point.action == UPDATE_PROXMOX_PRICES:
+            yield from point.reasons
+            yield from subscription_warnings(offer)
+            yield Text("If they still hold, run: rackwright prices --confirm-subscriptions --out FILE --use")
         if point.question is None:
             continue
         yield from point.remarks
-        if point.question == "prices" and has_ended_subscriptions(offer):
-            yield from subscription_warnings(offer)
         yield _HINTS[point.question]
 
 

@@ -72,6 +72,13 @@ def test_a_bill_names_its_list_without_an_alarm(seller):
 def test_the_list_of_parts_has_the_same_form(seller):
     tool = open_prices_tool(seller)
     seller.click(tool.parts.terms.renew_button)
-    tool.findChild(SubscriptionForm).save_button.click()
+    form = tool.findChild(SubscriptionForm)
+    assert "The amounts below are from January 2026." in seller.words(form).replace("\xa0", " ")
+    for _ in range(2):
+        form.save_button.click()
+    assert (form.isVisible(), read_settings().catalogue or None) == (True, None)
+    assert form.error.text().startswith("You changed no amount.")
+    form.checked.click()
+    form.save_button.click()
     seller.settle(tool)
     assert saved_price("pbs-basic").is_firm(date(2028, 2, 15))

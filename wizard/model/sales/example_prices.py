@@ -10,9 +10,28 @@ from typing import NamedTuple
 
 from wizard.model.labels.names import join_texts
 from wizard.model.values.text import Text
+from wizard.model.values.units import MONTHS_PER_YEAR
 
 _CONSIDERABLE_SHARE = Decimal("0.2")
 """Of the largest month's amount. One old cable must not date all prices."""
+
+
+class PriceAge(NamedTuple):
+    """From which month the example prices of an offer's hardware are, and whether that is long ago."""
+
+    month: date
+    is_old: bool
+
+    @property
+    def label(self) -> Text:
+        """The words beside a total."""
+        return Text("example prices of {day:month}", day=self.month)
+
+    @property
+    def warning(self) -> Text:
+        """The sentence for old prices."""
+        text = Text("The hardware’s example prices of {day:month} are old, and may have changed considerably.")
+        return text.filled(day=self.month)
 
 
 class ExampleItems(NamedTuple):
@@ -37,6 +56,14 @@ class ExampleItems(NamedTuple):
         """Whether example prices stand beside hardware prices of the vendor's, so that each must be marked."""
         has_own_hardware = len(self.hardware) < self.hardware_count
         return has_own_hardware and (bool(self.hardware) or self.has_example_rate)
+
+    def age(self, on: date, fresh_months: int) -> PriceAge | None:
+        """Return the age of the hardware's prices on a day; None if none is an example."""
+        if not self.hardware:
+            return None
+        month = _main_month(self.hardware)
+        months = (on.year - month.year) * MONTHS_PER_YEAR + on.month - month.month
+        return PriceAge(month, is_old=months > fresh_months)
 
 
 def describe_example_prices(items: ExampleItems, mark: str = "") -> Text | None:

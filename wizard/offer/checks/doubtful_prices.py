@@ -19,7 +19,7 @@ from wizard.model.sales.selling_price import line_edits
 from wizard.model.values.money import ZERO
 from wizard.model.values.text import Text
 from wizard.offer.checks.order_checks import price_row_name
-from wizard.offer.items.list_prices import check_moved_list_prices, confirm_list_prices
+from wizard.offer.items.list_prices import check_moved_list_prices
 from wizard.offer.items.position_edits import change_position, replace_offer_lists
 from wizard.offer.items.subscription_list import ListedLine, bundled_subscription_lines
 from wizard.offer.scope.services import example_rate_lines, proposed_day_rate, with_day_rate
@@ -38,7 +38,7 @@ class _OpenEndedCost(NamedTuple):
 
 
 def check_doubtful_prices(offer: Offer) -> Iterator[Remark]:
-    """Yield a note for each doubtful price of an internal draft. None of them names a cost's amount."""
+    """Yield a remark for each doubtful price of an internal draft. None of them names a cost's amount."""
     if not offer.draft or offer.self_assessment:
         return
     is_binding = offer.mode != "indication"
@@ -59,7 +59,8 @@ def check_doubtful_prices(offer: Offer) -> Iterator[Remark]:
             currency=offer.currency,
             day=min(listed.price.valid_until for listed in ended),
         )
-        yield Remark("note", text, asks_confirmation=True, kind="doubtful-price")
+        was_confirmed = not any(offer.has_example_price(listed.line) for listed in ended)
+        yield Remark("note" if was_confirmed else "blocker", text, kind="ended-list-price", subject="subscriptions")
     for cost in _open_ended_costs(offer):
         item = price_row_name(cost.line)
         if cost.terms.price_date is None:
@@ -80,7 +81,7 @@ def _amount(lines: list[OfferLine], offer: Offer) -> Decimal:
 
 
 def _unconfirmed_subscriptions(offer: Offer) -> list[ListedLine]:
-    """Return the lines at an ended list price. A confirmation from before that end does not count."""
+    """Return the lines at an ended list price. Only a price that was typed after that end counts as checked."""
     unconfirmed = []
     for listed in bundled_subscription_lines(offer):
         last_day = listed.price.valid_until
@@ -111,11 +112,9 @@ def _open_ended_costs(offer: Offer) -> Iterator[_OpenEndedCost]:
 
 
 def confirm_doubtful_prices(project: Project, offer: Offer, on: date) -> Project:
-    """State that the doubtful prices of an internal offer hold on this day. No amount changes."""
+    """State that the day rate and the old costs of an internal offer hold on this day. No amount changes."""
     if example_rate_lines(offer) and (rate := proposed_day_rate(project)) is not None:
         project = with_day_rate(project, rate, is_own=True)
-    ended = [listed.line for listed in _unconfirmed_subscriptions(offer)]
-    project = confirm_list_prices(project, offer, ended, on)
     old_costs = [cost for cost in _open_ended_costs(offer) if cost.is_old(on)]
     for cost in old_costs:
         if not isinstance(cost.terms, ServerPrice):

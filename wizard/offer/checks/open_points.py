@@ -16,6 +16,7 @@ from wizard.model.values.text import Language, Text
 from wizard.offer.checks.accepted_warnings import accept_warning, unaccepted_findings
 from wizard.offer.checks.bid_terms import check_binding_date
 from wizard.offer.checks.send_checks import group_remarks_by_reason
+from wizard.offer.items.subscription_list import UPDATE_PROXMOX_PRICES
 
 PointSubject = Literal[
     "customer",
@@ -100,6 +101,8 @@ def open_points(offer: Offer) -> Iterator[OpenPoint]:
         yield OpenPoint("design", Text("Decide on the slow link"), (*slow_links, question), "link", slow_links)
     if any(map(is_cost_blocker, blockers)):
         yield OpenPoint("prices", CHECK_PRICES)
+    if ended := tuple(remark.text for remark in offer.remarks if remark.kind == "ended-list-price"):
+        yield OpenPoint("prices", UPDATE_PROXMOX_PRICES, ended)
     doubts = [remark for remark in offer.remarks if remark.kind in ("doubtful-price", "moved-list-price")]
     if unconfirmed := [remark for remark in (*blockers, *doubts) if remark.asks_confirmation]:
         texts = group_remarks_by_reason(unconfirmed)

@@ -65,13 +65,19 @@ def is_at_list_price(line: OfferLine, offer: Offer) -> bool:
     return is_bundled and (line.group == "subscriptions" or is_cable(line, offer))
 
 
+def is_confirmable(line: OfferLine, offer: Offer) -> bool:
+    """Return whether the offer's question may confirm that price. Expired subscriptions have their own dialog."""
+    has_ended = line.group == "subscriptions" and line.price_stale
+    return is_at_list_price(line, offer) and not has_ended
+
+
 def needs_confirmation(line: OfferLine, offer: Offer) -> bool:
     """Return whether the vendor has yet to say what a position's price includes, or that its list price applies."""
     # The estimate for a storage system's support goes with its example prices, which hold up the offer themselves.
     if not line.quantity or line.is_array_support:
         return False
     is_estimate = line.is_estimate and not line.in_server_price
-    return bool(line.article.lacks) or line.needs_warranty or is_estimate or is_at_list_price(line, offer)
+    return bool(line.article.lacks) or line.needs_warranty or is_estimate or is_confirmable(line, offer)
 
 
 def lacks_warranty_terms(line: OfferLine, offer: Offer) -> bool:

@@ -15,7 +15,7 @@ from wizard.model.sales.priced_servers import find_builds
 from wizard.model.values.money import ZERO
 from wizard.model.values.text import Text
 from wizard.offer.checks.doubtful_prices import confirm_doubtful_prices
-from wizard.offer.checks.order_checks import is_at_list_price, needs_confirmation
+from wizard.offer.checks.order_checks import is_confirmable, needs_confirmation
 from wizard.offer.checks.send_checks import group_remarks_by_reason
 from wizard.offer.design_total import offered_total
 from wizard.offer.editing.grid import all_rows, grid_rows
@@ -76,7 +76,7 @@ def price_question(offer: Offer) -> PriceQuestion | None:
         return None
     if _has_unconfirmed_estimate(offer):  # What a price includes is asked once the server has one.
         return None
-    listed = [line for line in lines if is_at_list_price(line, offer)]
+    listed = [line for line in lines if is_confirmable(line, offer)]
     confirm = (PriceAnswer(Text("Confirm")),)
     if not lines:
         return PriceQuestion(Text("These prices need your confirmation."), (), (), confirm, doubts)
@@ -178,5 +178,5 @@ def confirm_prices(project: Project, offer: Offer, on: date, *, keeps_estimates:
     for row in all_rows(grid_rows(offer)):
         if row.price and row.line in kept:  # No catalogue has this amount, so the item needs its own.
             project = enter_value(project, row.line, "unit_net", row.price, on)
-    listed = [line for line in offer.lines if is_at_list_price(line, offer) and not line.own]
+    listed = [line for line in offer.lines if is_confirmable(line, offer) and not line.own]
     return confirm_list_prices(project, offer, listed, on)

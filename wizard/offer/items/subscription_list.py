@@ -4,9 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 from datetime import date, timedelta
-from typing import NamedTuple
+from typing import Final, NamedTuple
 
-from wizard.model.inputs.offer_terms import SizedEdit
 from wizard.model.parts.catalogue import Catalogue, Price, Subscription
 from wizard.model.results.line_keys import line_keys
 from wizard.model.sales.offer import Offer, OfferLine, Remark
@@ -16,6 +15,8 @@ from wizard.offer.defaults import offer_defaults
 from wizard.offer.items.subscription_prices import base_subscription, bundled_price
 from wizard.persistence.catalogues import bundled_catalogue
 
+UPDATE_PROXMOX_PRICES: Final = Text("Update Proxmox prices")
+
 
 class ListedLine(NamedTuple):
     """A subscription that an offer sells at its bundled price."""
@@ -23,7 +24,7 @@ class ListedLine(NamedTuple):
     line: OfferLine
     price: Price
     entered_on: date | None
-    """The day on which the seller entered or confirmed the same amount."""
+    """The day on which the seller typed the same amount."""
 
 
 def bundled_subscription_lines(offer: Offer) -> list[ListedLine]:
@@ -39,18 +40,9 @@ def bundled_subscription_lines(offer: Offer) -> list[ListedLine]:
         follows_cost = edit.purchase_net is not None and (sold[key].list_net or sold[key].unit_net) != line.usual_net
         price = bundled_price(line.part, line.price_source)
         if price is not None and not (follows_cost or edit.removed):
-            listed.append(ListedLine(sold[key], price, _last_stated_on(edit, sold[key])))
+            typed_on = None if edit.unit_net is None else edit.price_date
+            listed.append(ListedLine(sold[key], price, typed_on))
     return listed
-
-
-def _last_stated_on(edit: SizedEdit, sold: OfferLine) -> date | None:
-    """Return the day on which the seller last typed or confirmed an item's price."""
-    days = []
-    if edit.unit_net is not None and edit.price_date is not None:
-        days.append(edit.price_date)
-    if sold.price_entered and edit.confirmed_on is not None:
-        days.append(edit.confirmed_on)
-    return max(days, default=None)
 
 
 def bundled_subscription_prices(offer: Offer) -> list[Price]:
@@ -82,9 +74,9 @@ def check_subscription_list(offer: Offer) -> Iterator[Remark]:
     ending = _describe_end((listed.price for listed in lines), offer.date, offer.valid_until)
     if ending is None:
         return
-    text = Text("{ending} This offer runs beyond that date, so renew them.")
+    text = Text("{ending} This offer runs beyond that date, so update them.")
     if any(listed.price.valid_until < offer.date for listed in lines):
-        text = Text("{ending} This offer still uses them, so renew them.")
+        text = Text("{ending} This offer still uses them, so update them.")
     yield Remark("note", text.filled(ending=ending), lines[0].line.key, subject="subscriptions")
 
 

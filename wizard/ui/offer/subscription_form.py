@@ -9,12 +9,13 @@ from functools import partial
 from typing import Any, Final, get_args
 
 from PySide6.QtCore import Qt
-from PySide6.QtWidgets import QDialog, QGridLayout, QHBoxLayout, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QCheckBox, QDialog, QGridLayout, QHBoxLayout, QVBoxLayout, QWidget
 
 from wizard.model.labels.names import join_texts
 from wizard.model.parts.catalogue import Catalogue, Subscription
 from wizard.model.values.faults import InputFault
 from wizard.model.values.text import Text
+from wizard.offer.items.subscription_list import UPDATE_PROXMOX_PRICES
 from wizard.offer.items.subscription_prices import (
     LIST_VALID_DAYS,
     follows_base,
@@ -33,7 +34,6 @@ from wizard.ui.theme import apply_style_sheet
 from wizard.ui.widgets.base import create_button, create_label, set_style_property, show_text
 from wizard.ui.widgets.text_edits import LineEdit
 
-RENEW_SUBSCRIPTIONS: Final = Text("Renew subscription prices")
 _LEVELS: Final = get_args(Subscription.model_fields["level"].annotation)
 _PRODUCTS: Final = {
     "pve": Text("Proxmox VE, per socket"),
@@ -47,7 +47,7 @@ CatalogueChange = Callable[[Catalogue], Catalogue]
 
 
 class SubscriptionForm(QDialog):
-    """Proxmox's list prices and their last day. Saving it unchanged renews the prices as they are."""
+    """Proxmox's list prices and their last day. Unchanged amounts are saved only once they were checked."""
 
     def __init__(
         self, session: Session, catalogue: Catalogue, save: Callable[[CatalogueChange], str], parent: QWidget
@@ -55,7 +55,7 @@ class SubscriptionForm(QDialog):
         """``save`` applies the renewal, and returns the reason if that fails."""
         super().__init__(parent)
         apply_style_sheet(self)
-        self.setWindowTitle(localise(RENEW_SUBSCRIPTIONS))
+        self.setWindowTitle(localise(UPDATE_PROXMOX_PRICES))
         self.setAccessibleName(self.windowTitle())
         self._catalogue = catalogue
         self._today = session.services.today()
@@ -64,13 +64,16 @@ class SubscriptionForm(QDialog):
         self.effect = PriceEffectLabel(session)
         self.error = create_label("", "error", wrap=True)
         self.error.hide()
+        self.checked = QCheckBox(tr("Yes, I have checked these prices"))
+        self.checked.hide()
         column = QVBoxLayout(self)
         column.setContentsMargins(20, 16, 20, 12)
         column.setSpacing(12)
-        column.addWidget(create_label(tr("Enter Proxmox’s current net list prices for one year."), wrap=True))
+        column.addWidget(create_label(self._describe_task(), wrap=True))
         column.addLayout(self._build_grid())
         column.addWidget(create_label(self._describe_derived_prices(), "caption", wrap=True))
         column.addWidget(self.error)
+        column.addWidget(self.checked)
         column.addWidget(self.effect)
         column.addLayout(self._build_buttons())
         self.finished.connect(self.deleteLater)
@@ -79,6 +82,15 @@ class SubscriptionForm(QDialog):
         self._update_effect()
         if self.amounts:
             self._go_to(next(iter(self.amounts.values())))
+
+    def _describe_task(self) -> str:
+        task = tr("Enter Proxmox’s current net list prices for one year. You find them on proxmox.com.")
+        day = min((part.price.date for part in listed_subscriptions(self._catalogue)), default=None)
+        return task if day is None else f"{task} {tr('The amounts below are from {day:month}.', day=day)}"
+
+    def _has_changed_amount(self) -> bool:
+        parts = (part for part in listed_subscriptions(self._catalogue) if part.id in self.amounts)
+        return any(_parse_field(self.amounts[part.id], MoneyCodec()) != list_amount(part.price) for part in parts)
 
     def _build_grid(self) -> QGridLayout:
         language = i18n.current_language()
@@ -163,6 +175,12 @@ class SubscriptionForm(QDialog):
         except INPUT_ERRORS as error:
             show_text(self.error, describe_input_error(error))
             return
+        if not self._has_changed_amount() and not self.checked.isChecked():
+            show_text(self.error, tr("You changed no amount. Have you checked that these prices still hold?"))
+            self.checked.show()
+            self.checked.setAccessibleDescription(self.error.text())
+            self.checked.setFocus()
+            return
         self.effect.accept()
         show_text(self.error, self._save(renew))
         if not self.error.text():
@@ -188,7 +206,7 @@ class SubscriptionForm(QDialog):
 
 def open_subscription_form(session: Session, owner: QWidget) -> None:
     """Ask for Proxmox's prices, and save them in the catalogue that is in use."""
-    save = partial(save_catalogue_change, session, name=RENEW_SUBSCRIPTIONS)
+    save = partial(save_catalogue_change, session, name=UPDATE_PROXMOX_PRICES)
     SubscriptionForm(session, session.services.sizer().catalogue, save, owner.window()).open()
 
 

@@ -100,13 +100,15 @@ class PlainResultPage(Page):
         """Yield the placeholder, the notices, the designs, the backups and the small print."""
         self.placeholder = MissingResultCard(self.session)
         self.placeholder.step_chosen.connect(self.step_requested)
+        self.old_prices = create_label("", wrap=True)
+        self.old_prices.setProperty("level", "warning")
         self.servers = create_label("", wrap=True)
         self.problems = Notice()
         self.budget = BudgetRow()
         self.budget.chosen.connect(self._on_chosen)
         self._card = Card()
         self._card.body.setContentsMargins(10, 6, 6, 6)
-        yield from (self.placeholder, self.servers, self.problems, self.budget, self._card)
+        yield from (self.placeholder, self.old_prices, self.servers, self.problems, self.budget, self._card)
         self.backups = BackupPlaces()
         self.backups.chosen.connect(self._on_chosen)
         self.price_note = create_label("", "caption", wrap=True)
@@ -124,7 +126,7 @@ class PlainResultPage(Page):
         if offer is None:
             self.shown = None
             self.set_title(tr("Your result"))
-            for notice in (self.servers, self.problems, self.budget):
+            for notice in (self.old_prices, self.servers, self.problems, self.budget):
                 notice.hide()
         elif offer is not self._offer:
             summary = summarise_offer(session.assessed_project or session.project, not_none(session.assessment), offer)
@@ -166,7 +168,8 @@ class PlainResultPage(Page):
         self.lead.setMaximumWidth(self.lead.fontMetrics().horizontalAdvance(self.lead.text()) + 4)
         self.total.setText(localise(estimate.price_range))
         self.term.setText(localise(estimate.describe_term(offer.years)))
-        set_style_property(self.term, "level", "good" if estimate.verdict == "within" else "")
+        set_style_property(self.term, "level", "good" if estimate.is_reassuring else "")
+        show_text(self.old_prices, localise(estimate.describe(offer.years)) if estimate.has_old_prices else "")
         show_text(self.servers, localise(offer.server_decision))
         problems = dict.fromkeys(
             map(localise, (*(found.text for found in design.blockers), *design.missed_requirements))

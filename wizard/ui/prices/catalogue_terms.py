@@ -8,13 +8,13 @@ from PySide6.QtWidgets import QHBoxLayout, QVBoxLayout, QWidget
 from wizard.model.parts.catalogue import DEFAULT_PRICE_VALID_DAYS
 from wizard.model.values.money import ZERO
 from wizard.model.values.text import Text
-from wizard.offer.items.subscription_list import describe_ending_subscriptions
+from wizard.offer.items.subscription_list import UPDATE_PROXMOX_PRICES, describe_ending_subscriptions
 from wizard.prices.catalogue.part_edits import (
     extend_prices,
     reseller_discount,
     with_reseller_discount,
 )
-from wizard.ui.offer.subscription_form import RENEW_SUBSCRIPTIONS, CatalogueChange, SubscriptionForm
+from wizard.ui.offer.subscription_form import CatalogueChange, SubscriptionForm
 from wizard.ui.prices.catalogue_editor import CatalogueEditor
 from wizard.ui.prices.exchange_rates import ExchangeRateRows
 from wizard.ui.state.session import Session
@@ -44,7 +44,7 @@ class CatalogueTerms(QWidget):
         self.discount.setFixedWidth(72)
         self.discount.editingFinished.connect(self._apply_discount)
         self.error = create_label("", "error", wrap=True)
-        self.renew_button = create_button(f"{localise(RENEW_SUBSCRIPTIONS)} …", name="bulk-subscriptions")
+        self.renew_button = create_button(f"{localise(UPDATE_PROXMOX_PRICES)} …", name="bulk-subscriptions")
         self.renew_button.clicked.connect(self._open_renewal)
         text = tr("Extend prices by {n:day|days}", n=DEFAULT_PRICE_VALID_DAYS)
         self.extend_button = create_button(text, name="bulk-extend")
@@ -94,5 +94,5 @@ class CatalogueTerms(QWidget):
         form.open()
 
     def _renew(self, change: CatalogueChange) -> str:
-        self._editor.apply_change(change(self._editor.catalogue), RENEW_SUBSCRIPTIONS)
+        self._editor.apply_change(change(self._editor.catalogue), UPDATE_PROXMOX_PRICES)
         return ""

@@ -114,7 +114,7 @@ class ChoiceColumns(ColumnTable):
         if self._shows_budget and estimate.budget_net is not None:
             if estimate.verdict == "within":
                 verdict.setText(tr("within budget"))
-                verdict.setProperty("level", "good")
+                verdict.setProperty("level", "good" if estimate.is_reassuring else "")
             elif estimate.verdict == "close":
                 verdict.setText(tr("close to budget"))
             else:

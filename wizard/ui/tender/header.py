@@ -13,6 +13,7 @@ from wizard.ui.tender.shown_bid import ShownBid
 from wizard.ui.text import i18n
 from wizard.ui.text.i18n import localise, tr
 from wizard.ui.widgets.base import create_label
+from wizard.ui.widgets.results.price import example_prices_label, mark_old_prices
 
 
 class BidHeader(QWidget):
@@ -44,7 +45,8 @@ class BidHeader(QWidget):
             self.total.setText("…" if bid.is_outdated else total)
             terms = tr("net, {n:year|years}", n=offer.years)
             if has_example_prices(offer.assessment, offer.project.offer):
-                terms = tr("{text}, example prices", text=terms)
+                terms = f"{terms}, {localise(example_prices_label(offer.price_age))}"
+            mark_old_prices(self._term, offer.price_age)
             self._term.setText(terms)
 
     def _describe_list(self, bid: ShownBid) -> Text:

@@ -68,6 +68,8 @@ def report_first_page(source: DocumentSource, crowding: Crowding) -> Iterator[Bl
     if Crowding.PICTURE_IN_SIZING not in crowding:
         yield from picture_blocks(source)
     yield estimated_price_box(source)
+    if offer.price_estimate.has_old_prices:
+        yield Paragraph(render(offer.price_estimate.describe(offer.years)), "strong")
     yield from caveat_blocks(source)
     notices = [estimate_notice(offer)]
     if Crowding.LISTS_ON_NEXT_PAGE in crowding:

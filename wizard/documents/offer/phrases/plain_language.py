@@ -310,12 +310,12 @@ def _describe_fire_risk(facts: DealFacts) -> Text:
 
 def estimate_notice(offer: Offer) -> Text:
     """Return how far a customer can rely on the price."""
-    if offer.example_margin_net:
+    if offer.example_margin_net and (age := offer.price_age) is not None:
         text = Text(
-            "An estimate from example prices and unchecked answers; the higher figure adds {margin:percent} to the "
-            "example prices of the hardware."
+            "An estimate from example prices of {day:month} and unchecked answers; the higher figure adds "
+            "{margin:percent} to the prices of the hardware."
         )
-        return text.filled(margin=offer.assessment.example_price_margin)
+        return text.filled(day=age.month, margin=offer.assessment.example_price_margin)
     return Text("An estimate from unchecked answers; a partner’s offer can be higher or lower.")
 
 

@@ -4,10 +4,15 @@ from __future__ import annotations
 
 from decimal import Decimal
 
+from PySide6.QtWidgets import QWidget
+
 from wizard.documents.wording.formatting import Formatter
 from wizard.model.results.assessment import Assessment
+from wizard.model.sales.example_prices import PriceAge
+from wizard.model.values.text import Text
 from wizard.ui.text import i18n
 from wizard.ui.text.i18n import tr
+from wizard.ui.widgets.base import set_style_property
 
 
 def estimate_formatter(assessment: Assessment) -> Formatter:
@@ -36,3 +41,13 @@ def describe_budget_gap(total: Decimal, assessment: Assessment) -> str:
         excess = format_amount(total - assessment.budget_net, assessment)
         return tr("{missing} over the budget of {budget}", missing=excess, budget=budget)
     return tr("within the budget of {budget}", budget=budget)
+
+
+def example_prices_label(age: PriceAge | None) -> Text:
+    """Return the words beside a total with example prices. Our estimates for accessories alone have no month."""
+    return Text("example prices") if age is None else age.label
+
+
+def mark_old_prices(label: QWidget, age: PriceAge | None) -> None:
+    """Show the label with those words in amber once the prices are old."""
+    set_style_property(label, "level", "warning" if age is not None and age.is_old else "")
