@@ -12,7 +12,7 @@ from wizard.model.values.text import ENGLISH
 from wizard.offer.items.validity import price_age_warnings
 from wizard.sending.revisions import freeze_revision
 
-WARNING = "The hardware’s example prices of September 2026 are old, and may have changed considerably."
+WARNING = "The example prices of September 2026 are old, and may have changed considerably."
 OLD_DAY = date(2028, 1, 20)
 
 

@@ -55,7 +55,7 @@ def remarks(offer):
 
 def printed(project, on):
     offer = api.make_offer(project, SIZER.size(project, on, depth="offered"), on=on)
-    return " ".join(passage.text for passage in offer_passages(offer, ENGLISH))
+    return " ".join(passage.text for passage in offer_passages(offer, ENGLISH)).replace("\xa0", " ")
 
 
 @pytest.mark.parametrize(
@@ -129,6 +129,22 @@ def test_a_follow_up_at_the_end_of_the_term_has_the_recurring_lines_of_the_sale(
         assert recurring(offer_of(renewed, END_OF_TERM)) == sold
         second = api.follow_up(sent(renewed, END_OF_TERM), next_end)
         assert recurring(offer_of(second, next_end)) == sold
+
+
+@pytest.mark.slow
+def test_rented_space_is_named_by_its_size():
+    renewal = printed(follow_up(END_OF_TERM, ONLY_RENEWAL), END_OF_TERM)
+    assert "Renewal: Hosted backup, 1 TB for a month (5 TB in all)" in renewal
+    assert "Hardware prices" not in renewal
+    extension = printed(follow_up(A_YEAR_LATER, {"workload.groups.0.count": 70}), A_YEAR_LATER)
+    assert "at the provider, in addition to 5 TB under contract" in extension
+    assert "More backup space at the provider" in extension
+
+
+@pytest.mark.slow
+def test_a_custom_licence_is_not_called_microsofts():
+    text = printed(with_answers(MANAGED, {"offer.positions": [item("agent", "vm", group="licences")]}), SOLD_ON)
+    assert "Microsoft licences" not in text
 
 
 @pytest.mark.slow
@@ -219,7 +235,7 @@ def test_a_contract_that_is_not_ticked_is_named_and_not_promised():
     assert offer.per_year_net == Decimal("6948.48") - 1200
     assert "is due on 9 January 2030, but is not renewed." in remarks(offer)
     text = printed(unticked, END_OF_TERM)
-    assert "The renewal of: Hosted Proxmox Backup Server" in text
+    assert "The renewal of: Hosted backup, 1 TB for a month (5 TB in all)" in text
     assert "Backups, with a copy at a provider" not in text
     postponed = with_contract_due(project, date(2030, 6, 1), rent, END_OF_TERM).existing.contracts[rent]
     assert (postponed.assumed, postponed.renew) == (False, False)
@@ -252,4 +268,4 @@ def test_a_follow_up_of_release_0_13_names_its_rented_space_as_not_included():
     (contract,) = project.existing.contracts
     assert (contract.key, contract.renew, contract.assumed) == ("backup/hosted-pbs-1tb", False, True)
     assert contract.text.startswith("Hosted Proxmox Backup Server")
-    assert "The renewal of: Hosted Proxmox Backup Server" in printed(project, A_YEAR_LATER)
+    assert "The renewal of: Hosted backup, 1 TB for a month (5 TB in all)" in printed(project, A_YEAR_LATER)

@@ -30,7 +30,7 @@ class PriceAge(NamedTuple):
     @property
     def warning(self) -> Text:
         """The sentence for old prices."""
-        text = Text("The hardware’s example prices of {day:month} are old, and may have changed considerably.")
+        text = Text("The example prices of {day:month} are old, and may have changed considerably.")
         return text.filled(day=self.month)
 
 
@@ -45,6 +45,8 @@ class ExampleItems(NamedTuple):
     """Whether services are sold at our example day rate."""
     has_own_subscriptions: bool = False
     """Whether other subscriptions have the vendor's prices."""
+    are_all_recurring: bool = False
+    """Whether the example prices among ``hardware`` are only those of rented space or yearly licences."""
 
     @property
     def is_mixed(self) -> bool:
@@ -73,6 +75,8 @@ def describe_example_prices(items: ExampleItems, mark: str = "") -> Text | None:
         text = Text("Hardware prices are indicative ({day:month}) and not confirmed by a supplier.")
         if mark:
             text = Text("Hardware prices marked {mark} are indicative ({day:month}) and not confirmed by a supplier.")
+        elif items.are_all_recurring:
+            text = Text("Some recurring prices are indicative ({day:month}) and not confirmed by a supplier.")
         elif items.is_mixed:
             text = Text("Some hardware prices are indicative ({day:month}) and not confirmed by a supplier.")
         sentences.append(text.filled(mark=mark, day=_main_month(items.hardware)))

@@ -120,6 +120,14 @@ def _rented_space(offer: Offer) -> Iterator[Condition]:
     months = sum(other.quantity for other in offer.lines if other.counted and other.part == line.part)
     size = int(months * unit_bytes / MONTHS_PER_YEAR)
     statement = Text("The price includes {size:sold} at the provider, and the rent grows with your data.", size=size)
+    held = sum(units.count * units.part.bytes for units in backup.hosted) - size
+    if held > 0 and any(units.owned for units in backup.hosted):
+        statement = Text(
+            "The price includes {size:sold} at the provider, in addition to {held:sold} under contract. The rent grows "
+            "with your data.",
+            size=size,
+            held=held,
+        )
     if offer.packaged or not line.unit_net:
         yield Condition("backup/rent", "backup", statement)
         return
