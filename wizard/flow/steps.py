@@ -154,8 +154,10 @@ def _existing_summary(project: Project, assessment: Assessment | None) -> Text |
         return _renewal_summary(project.existing.held)
     if project.existing.servers:
         return Text("{n:server|servers}", n=sum(server.count for server in project.existing.servers))
-    if project.existing.keep_nodes or project.existing.configuration is not None:
+    if project.existing.keep_nodes:
         return Text("servers reused")
+    if project.existing.configuration is not None:
+        return Text("servers replaced")
     if project.existing.storage:
         return Text("{n:storage system|storage systems}", n=len(project.existing.storage))
     if project.existing.subscriptions:

@@ -121,7 +121,7 @@ def _rented_space(offer: Offer) -> Iterator[Condition]:
     size = int(months * unit_bytes / MONTHS_PER_YEAR)
     statement = Text("The price includes {size:sold} at the provider, and the rent grows with your data.", size=size)
     held = sum(units.count * units.part.bytes for units in backup.hosted) - size
-    if held > 0 and any(units.owned for units in backup.hosted):
+    if held > 0 and any(row.part == line.part for row in offer.project.existing.contracts):
         statement = Text(
             "The price includes {size:sold} at the provider, in addition to {held:sold} under contract. The rent grows "
             "with your data.",
