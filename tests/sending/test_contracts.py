@@ -134,11 +134,37 @@ def test_a_follow_up_at_the_end_of_the_term_has_the_recurring_lines_of_the_sale(
 @pytest.mark.slow
 def test_rented_space_is_named_by_its_size():
     renewal = printed(follow_up(END_OF_TERM, ONLY_RENEWAL), END_OF_TERM)
-    assert "Renewal: Hosted backup, 1 TB for a month (5 TB in all)" in renewal
+    assert "Renewal: Hosted backup, 1 TB for a month (5 TB for 12 months)" in renewal
     assert "Hardware prices" not in renewal
     extension = printed(follow_up(A_YEAR_LATER, {"workload.groups.0.count": 70}), A_YEAR_LATER)
     assert "at the provider, in addition to 5 TB under contract" in extension
     assert "More backup space at the provider" in extension
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("on", [A_YEAR_LATER, END_OF_TERM])
+def test_new_hardware_charges_rented_space_only_once(on):
+    def months_of_rent(answers):
+        offer = offer_of(follow_up(on, {"workload.groups.0.count": 70} | answers), on)
+        return [line.quantity for line in offer.lines if line.counted and line.part.startswith("hosted")]
+
+    assert months_of_rent({"existing.keep_nodes": None}) == months_of_rent({}) != []
+
+
+@pytest.mark.slow
+def test_new_hardware_names_the_running_subscriptions_that_it_replaces():
+    assert "A credit for" not in printed(follow_up(A_YEAR_LATER, {"workload.groups.0.count": 70}), A_YEAR_LATER)
+    text = printed(follow_up(A_YEAR_LATER, {"existing.keep_nodes": None}), A_YEAR_LATER)
+    assert "A credit for 4 running subscriptions that new ones replace" in text
+
+
+@pytest.mark.slow
+def test_a_renewal_for_more_vms_says_what_it_adds_and_what_not():
+    sale = with_answers(MANAGED, {"offer.positions": [item("agent", "vm")]})
+    text = printed(follow_up(END_OF_TERM, ONLY_RENEWAL | {"workload.groups.0.count": 70}, sale), END_OF_TERM)
+    assert "adds 40 from the order" in text
+    assert "40 VMs were added since offer" in text
+    assert "This renewal adds no hardware and no backup space for them." in text
 
 
 @pytest.mark.slow
@@ -235,7 +261,7 @@ def test_a_contract_that_is_not_ticked_is_named_and_not_promised():
     assert offer.per_year_net == Decimal("6948.48") - 1200
     assert "is due on 9 January 2030, but is not renewed." in remarks(offer)
     text = printed(unticked, END_OF_TERM)
-    assert "The renewal of: Hosted backup, 1 TB for a month (5 TB in all)" in text
+    assert "The renewal of: Hosted backup, 1 TB for a month (5 TB for 12 months)" in text
     assert "Backups, with a copy at a provider" not in text
     postponed = with_contract_due(project, date(2030, 6, 1), rent, END_OF_TERM).existing.contracts[rent]
     assert (postponed.assumed, postponed.renew) == (False, False)
@@ -268,4 +294,4 @@ def test_a_follow_up_of_release_0_13_names_its_rented_space_as_not_included():
     (contract,) = project.existing.contracts
     assert (contract.key, contract.renew, contract.assumed) == ("backup/hosted-pbs-1tb", False, True)
     assert contract.text.startswith("Hosted Proxmox Backup Server")
-    assert "The renewal of: Hosted backup, 1 TB for a month (5 TB in all)" in printed(project, A_YEAR_LATER)
+    assert "The renewal of: Hosted Proxmox Backup Server" in printed(project, A_YEAR_LATER)

@@ -154,7 +154,7 @@ def test_the_renewal_of_the_subscriptions_states_its_total(seller):
     assert seller.session.offer_total() > before
 
 
-def test_doubts_come_first_beside_the_price_so_far_in_the_currency_of_the_list(seller, tmp_path):
+def test_doubts_come_first_also_in_a_currency_without_a_rate(seller, tmp_path):
     rows = ["X-1;Office chair;90", "epyc-4245p;CPU;300", "am5-1u;Server;on request", "M-1;DDR5 RDIMM 32GB ECC;30000000"]
     page = load_list(seller, tmp_path, rows, "SKU;Description;Selling price JPY").price_list
     assert not page.form.markup.isVisible()
@@ -162,7 +162,7 @@ def test_doubts_come_first_beside_the_price_so_far_in_the_currency_of_the_list(s
     assert list(rows)[-2:] == ["am5-1u", "X-1"]
     assert rows["X-1"].doubt is None
     assert rows["M-1"].doubt is not None
-    assert rows["M-1"].price_so_far > 50 * BUNDLED.parts["ram-rdimm-32"].price.net
+    assert rows["M-1"].price_so_far is None, "without a rate, it has no amount in the list's currency"
 
 
 def test_cancel_returns_to_the_parts_and_saves_nothing(seller, tmp_path):

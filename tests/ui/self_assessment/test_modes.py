@@ -301,6 +301,7 @@ def test_every_parameter_can_be_reached_in_expert_mode(open_window: OpenWindow) 
         reachable |= person.paths()
     person.go(StepId.EXISTING)
     person.window.view.pages[StepId.EXISTING].more.button.setChecked(True)  # Folded rows are built on demand.
+    person.click(person.found(QPushButton, "open-subscriptions"))
     reachable |= person.paths()
     person.open_document()
     reachable |= person.paths()
@@ -339,10 +340,11 @@ def test_every_parameter_can_be_reached_in_expert_mode(open_window: OpenWindow) 
     written_by_the_program.add("offer.discount_rest_net")  # by a target price
     # The card of the subscriptions has a row for the level.
     written_by_the_program |= {"existing.subscription", "existing.subscriptions.assumed"}
+    expected -= {"existing.renewal_only"}  # set by links and priced rows
     missing = expected - written_by_the_program - reachable
     # The manufacturers and the subscription levels have priced lists, and the services a priced tick.
     priced = ("preferences.vendor", "preferences.backup_subscription", "budget.counts_services")
-    recorded = ("kept_for.", "hand_changes.", "budget.concessions.", "existing.sold_with.")
+    recorded = ("kept_for.", "hand_changes.", "budget.concessions.", "existing.sold_with.", "existing.contracts.")
     assert sorted(path for path in missing if not path.startswith((*recorded, *priced))) == []
 
 

@@ -34,6 +34,10 @@ def describe_renewals(offer: Offer) -> list[Text]:
         sentences.append(text.filled(n=offer.years, net=net, currency=offer.currency))
     elif not offer.is_renewal_only and any(row.due for row in offer.project.existing.subscriptions):
         sentences.append(Text("This offer renews no subscription."))
+    listed_net = sum(line.net * (offer.years if line.per == "year" else 1) for line in offer.lines if line.counted)
+    if offer.is_renewal_only and (rest := round_to_whole(listed_net - yearly_net * offer.years)) > 0:
+        text = Text("The total also has {net:number} {currency} for added quantities or other items; see Offer.")
+        sentences.append(text.filled(net=rest, currency=offer.currency))
     sentences += [finding.text for finding in offer.sized.findings if finding.rule == RENEWAL_RULE]
     if len(_end_dates(offer)) > 1:
         sentences.append(Text("The subscriptions end on different days."))

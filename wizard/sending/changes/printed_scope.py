@@ -179,6 +179,8 @@ def _exclusion_row(offer: Offer) -> PrintedRow:
     # The exclusions are the same in both views, and only the customer's can be refused for a missing selling price.
     source = DocumentSource(replace(offer, view="internal"), Formatter(ENGLISH, offer.currency), fonts.measure_label)
     _licences, *others = excluded_items(source)  # The licences have a row of their own.
+    if offer.is_renewal_only:  # It prints no such list.
+        others = []
     return PrintedRow("scope", NOT_INCLUDED, {str(text): Cell(text) for text in others})
 
 

@@ -140,7 +140,12 @@ def _contents(rows: Sequence[PrintedRow]) -> Text:
     if len(rows) > 2 * _MAX_NAMED_ROWS:
         return Text("{n:item|items}", n=len(rows))
     named = [row for row in rows if next(iter(row.cells), "") != "cables"] or rows
-    return Text("{text:title}", text=join_with_and([row.brief or _label_with_value(row) for row in named]))
+    names: list[Text] = []
+    for row in named:
+        name = row.brief or _label_with_value(row)
+        if row.servers or name not in names:  # Several kinds of servers can get “parts for your servers”.
+            names.append(name)
+    return Text("{text:title}", text=join_with_and(names))
 
 
 def _label_with_value(row: PrintedRow) -> Text:

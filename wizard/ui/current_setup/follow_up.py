@@ -33,6 +33,7 @@ from wizard.model.results.change_pricing import PricedChange
 from wizard.model.results.installed import describe_installed_hardware
 from wizard.model.sales.quantity_rules import count_vms
 from wizard.model.values.scales import round_to_whole
+from wizard.model.values.text import Text
 from wizard.ui import theme
 from wizard.ui.current_setup.controls import GAP, PICTURE_WIDTH
 from wizard.ui.runtime.exception_guard import guard_exceptions
@@ -174,7 +175,7 @@ class NeedsCard(Card):
             self.all_new.show_total("…", None)
         else:
             facts = describe_way(self._cluster, "new", price, prices.ways.values())
-            self.all_new.show_total(localise(facts), price.total_net)
+            self.all_new.show_total(_with_term(facts, price), price.total_net)
 
     def _show_choice(self) -> None:
         keeps_nodes = self._cluster.way == "keep"
@@ -193,7 +194,7 @@ class NeedsCard(Card):
         elif price.design is None or price.headline is None:
             row.show_total(localise(price.obstacle), None)
         elif has_more:
-            row.show_total(localise(describe_extension(price.headline, price.design)), price.total_net)
+            row.show_total(_with_term(describe_extension(price.headline, price.design), price), price.total_net)
         else:
             row.show_total(tr("The sold hardware is sufficient for today’s VMs."), None)
 
@@ -205,6 +206,8 @@ class NeedsCard(Card):
         else:
             renewed = describe_renewed(priced.project.existing.held)
             text = tr("{what} for {n:year|years}", what=renewed, n=priced.design.price.years)
+            if not self._session.project.existing.held.has_renewal:
+                text = tr("{text}; none is ticked, so these are the next to fall due", text=text)
             self.renewal.show_total(text, priced.total_net)
 
     def _choose_way(self, way: HardwareWay, _is_checked: bool) -> None:
@@ -216,3 +219,10 @@ class NeedsCard(Card):
         self._show_choice()
         change = renewal_change(self._session.services.today())
         self._session.apply_change(change.apply(self._session.project), change.title)
+
+
+def _with_term(facts: Text | None, price: WayPrice) -> str:
+    """Add the years that a total covers, because those of a renewal differ."""
+    if price.design is None:
+        return localise(facts)
+    return f"{localise(facts)} · {tr('over {n:year|years}', n=price.design.price.years)}"

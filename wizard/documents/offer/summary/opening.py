@@ -77,7 +77,8 @@ def describe_system(facts: DealFacts) -> Text:
     return target.filled(n=facts.servers, sites=facts.site_count)
 
 
-def _describe_earlier_sale(offer: Offer) -> Iterator[Text]:
+def describe_earlier_sale(offer: Offer) -> Iterator[Text]:
+    """Yield which offer this one follows, and how many VMs were added since."""
     sale = offer.project.existing.sold_with
     if sale is None or sale.vms is None:
         return
@@ -92,7 +93,7 @@ def describe_other_vms(offer: Offer) -> Iterator[Text]:
     """Yield how many VMs are new since an earlier sale, stay powered off, are left out or have an estimated size."""
     project = offer.project
     counts = vm_counts(offer)
-    yield from _describe_earlier_sale(offer)
+    yield from describe_earlier_sale(offer)
     if counts.powered_off:
         yield Text("{n:more VM stays|more VMs stay} powered off, and only the disks are counted.", n=counts.powered_off)
     if counts.left_out and project.existing.sold_with is None:  # The migration was part of the earlier sale.
