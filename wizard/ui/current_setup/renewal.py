@@ -21,7 +21,8 @@ from wizard.ui.widgets.base import create_button
 from wizard.ui.widgets.responsive_columns import ResponsiveColumns
 
 _WITH_HARDWARE: Final = Text("Offer hardware as well")
-_MIN_COLUMN_WIDTH: Final = 270
+_HALF_WIDTH_FOR_TWO_COLUMNS: Final = 480
+"""In a narrower page, the total goes below the table, whose lists would otherwise be cut off."""
 
 
 class RenewalColumns(ResponsiveColumns):
@@ -29,7 +30,12 @@ class RenewalColumns(ResponsiveColumns):
 
     def __init__(self, session: Session) -> None:
         super().__init__(
-            2, _MIN_COLUMN_WIDTH, gaps=(2 * GAP, GAP), fill=True, align=Qt.AlignmentFlag.AlignTop, weights=(3, 1)
+            2,
+            _HALF_WIDTH_FOR_TWO_COLUMNS,
+            gaps=(2 * GAP, GAP),
+            fill=True,
+            align=Qt.AlignmentFlag.AlignTop,
+            weights=(3, 1),
         )
         self._session = session
         self.card = SubscriptionsCard(session)
