@@ -169,7 +169,7 @@ def _variation_pictures(qapp: QApplication, window: MainWindow, code: str) -> It
     window.session.open(with_answers(deal, {"budget.net": 260_000}), None)
     yield GuidePicture("budget", _show_step(qapp, window, StepId.BUDGET), 690)
     window.session.open(tutorial.with_equipment(deal), None)
-    yield GuidePicture("equipment", _show_step(qapp, window, StepId.EXISTING), 650)
+    yield GuidePicture("equipment", _show_step(qapp, window, StepId.EXISTING), 700)
     window.resize(*_WIDE_WINDOW_SIZE)
 
 
