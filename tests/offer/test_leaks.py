@@ -34,6 +34,7 @@ from wizard.flow.export_options import FILE_KINDS, REQUEST_KINDS, SLIDE_KINDS, O
 from wizard.flow.offers import make_offer
 from wizard.flow.quoting import Paper, order_contents, write_files
 from wizard.flow.sizing import Sizer
+from wizard.model.inputs.answers import with_answers
 from wizard.model.parts.price_mapping import PriceMapping
 from wizard.model.sales.bill_sections import bill_sections
 from wizard.model.values.faults import InputFault
@@ -257,7 +258,7 @@ def test_binding_offer_from_accepted_proposals_leaks_no_purchase_price(tmp_path,
     costs = amount_spellings(*(D(price.replace(",", ".")) for _, _, price in SERVER_PARTS if len(price) > 5))
     monkeypatch.setattr("tests.support.offers.secrets.SECRETS", {*SECRETS, *costs, "SUP77001", "SUP77006"})
     sizer = imported_sizer(tmp_path, MARKUP)
-    project = binding_project()
+    project = with_answers(binding_project(), {"preferences.only_own_parts": True})
     offer = build_full_offer(project, sizer.size(project, DAY), sizer.size, on=DAY, view="customer")
     assert not offer.indicative
     for path in write_files(offer, tmp_path, ENGLISH, FILE_KINDS, paper=Paper("complete")):

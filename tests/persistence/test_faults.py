@@ -54,7 +54,7 @@ INVALID_SIZE = 'is not a valid size: use a number and a unit, such as "16 GiB" o
                 '"storage", "datastores", "quorum_host", '
                 '"qdevice_on_storage", "ups", "switch_gbps", "switch_connector", '
                 '"keep_nodes", "way", "retire", "spare_server", "spare_large_bays", "hypervisor", "topology", '
-                '"version", "subscription", "subscriptions", "renewal_only", "replication", '
+                '"version", "subscription", "subscriptions", "contracts", "renewal_only", "replication", '
                 '"ceph_pools", "storage_used", "storage_fill_percent"; a newer version may support it'
             ],
         ),

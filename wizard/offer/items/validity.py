@@ -62,11 +62,14 @@ def describe_expired_prices(offer: Offer) -> Text | None:
 
 
 def price_age_warnings(offer: Offer, *, with_advice: bool = True) -> Iterator[Text]:
-    """Yield a warning for a draft with expired prices, or with old example prices."""
+    """Yield a warning for a draft with expired prices, and the month of example prices that are past their last day."""
     if not offer.draft:
         return
+    examples = [line for line in offer.lines if offer.has_example_price(line) and line.price_valid_until]
     if (age := offer.price_age) is not None and age.is_old:
         yield age.warning
+    elif examples and all(line.price_stale for line in examples) and offer.example_price_note:
+        yield offer.example_price_note
     if expired := describe_expired_prices(offer):
         yield expired
     yield from subscription_warnings(offer) if with_advice else describe_end_briefly(offer)
