@@ -19,6 +19,7 @@ from wizard.engine.pipeline.inputs import evaluation_context
 from wizard.flow.drill import build_drill
 from wizard.flow.offers import make_offer
 from wizard.handover.documents.folder import handover_text_files
+from wizard.model.inputs.answers import with_answers
 from wizard.model.inputs.project import Project
 from wizard.model.values.faults import InputFault
 from wizard.model.values.text import ENGLISH
@@ -268,7 +269,10 @@ def test_a_binding_offer_asks_for_the_price_of_a_card():
     assert any("NVIDIA L4" in remark.text.render(ENGLISH) for remark in offer.remarks)
     own = priced.parts["gpu-l40s"].at(Decimal(9000))
     catalogue = catalogue.replaced({"gpus": (examples.parts["gpu-l4"], own)})
-    assert replace(SIZER, catalogue=catalogue).size(project, DAY, depth="offered").chosen.gpu.part == "gpu-l40s"
+    sizer = replace(SIZER, catalogue=catalogue)
+    assert sizer.size(project, DAY, depth="offered").chosen.gpu.part == "gpu-l4", "the own card costs far more"
+    only_own = with_answers(project, {"preferences.only_own_parts": True})
+    assert sizer.size(only_own, DAY, depth="offered").chosen.gpu.part == "gpu-l40s"
 
 
 def test_desktop_presets_are_ordinary_groups():

@@ -120,6 +120,9 @@ def load_request(state, folder, *, by_server):
     answer = read_answer(state.project, state.offer, open_quote(path))
     project = with_returned_prices(answer, answer.first_choices, state.sizer.catalogue, DAY)
     asked = sum(row.quantity * price for row, price in prices.items())
+    # The request does not ask for the seller's monthly services, whose cost stays.
+    monthly = {line.position for line in state.offer.lines if line.is_monthly}
+    asked += sum(cost.cost_net for cost in state.offer.costing.lines if cost.position in monthly)
     return Outcome(state.edited(project), Promise(cost=asked, part_costs=part_costs, last_day=last_day))
 
 

@@ -133,7 +133,7 @@ class State:
 def _see_row(row):
     return SeenRow(
         key=base_key(row.line.key),
-        quantity=row.quantity,
+        quantity=row.line.quantity if row.line.is_monthly else row.quantity,  # Its total is that of a year.
         cost=row.cost,
         margin=row.margin_percent,
         price=row.price,
