@@ -37,6 +37,11 @@ def test_example_prices_are_old_six_months_after_their_month(day, is_old):
     assert offer.sendable
 
 
+def test_a_package_price_does_not_change_the_month():
+    offer = offer_on(date(2026, 11, 22), **{"offer.package_price": True})
+    assert (offer.view, offer.price_age) == ("customer", (date(2026, 9, 1), False))
+
+
 @pytest.mark.slow
 def test_an_offer_prints_the_warning():
     assert any(WARNING in plain(passage.text) for passage in offer_passages(offer_on(OLD_DAY), ENGLISH))

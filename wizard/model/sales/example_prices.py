@@ -47,6 +47,13 @@ class ExampleItems(NamedTuple):
     """Whether other subscriptions have the vendor's prices."""
     are_all_recurring: bool = False
     """Whether the example prices among ``hardware`` are only those of rented space or yearly licences."""
+    stated_month: date | None = None
+    """The month of the hardware's prices, if it was found before a package price hid their amounts."""
+
+    @property
+    def month(self) -> date | None:
+        """The month of the hardware's example prices, if it has any."""
+        return (self.stated_month or _main_month(self.hardware)) if self.hardware else None
 
     @property
     def is_mixed(self) -> bool:
@@ -59,13 +66,13 @@ class ExampleItems(NamedTuple):
         has_own_hardware = len(self.hardware) < self.hardware_count
         return has_own_hardware and (bool(self.hardware) or self.has_example_rate)
 
-    def age(self, on: date, fresh_months: int) -> PriceAge | None:
+    def age(self, on: date, fresh_months: int | None) -> PriceAge | None:
         """Return the age of the hardware's prices on a day; None if none is an example."""
-        if not self.hardware:
+        month = self.month
+        if month is None:
             return None
-        month = _main_month(self.hardware)
         months = (on.year - month.year) * MONTHS_PER_YEAR + on.month - month.month
-        return PriceAge(month, is_old=months > fresh_months)
+        return PriceAge(month, is_old=fresh_months is not None and months > fresh_months)
 
 
 def describe_example_prices(items: ExampleItems, mark: str = "") -> Text | None:
@@ -79,7 +86,7 @@ def describe_example_prices(items: ExampleItems, mark: str = "") -> Text | None:
             text = Text("Some recurring prices are indicative ({day:month}) and not confirmed by a supplier.")
         elif items.is_mixed:
             text = Text("Some hardware prices are indicative ({day:month}) and not confirmed by a supplier.")
-        sentences.append(text.filled(mark=mark, day=_main_month(items.hardware)))
+        sentences.append(text.filled(mark=mark, day=items.month))
     if items.has_example_rate and mark:
         sentences.append(Text("Services marked {mark} are at an indicative day rate.", mark=mark))
     elif items.has_example_rate:
