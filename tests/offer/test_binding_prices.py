@@ -241,14 +241,14 @@ def test_the_cost_of_a_whole_server_replaces_the_old_costs_of_its_parts():
     assert price_question(offer_of(confirmed(project), on=later)) is None
 
 
-def test_subscriptions_from_an_ended_list_are_confirmed_after_its_end_or_priced_by_the_seller():
+def test_subscriptions_from_an_ended_list_stay_open_until_the_seller_prices_them():
     def is_asked(project):
-        return price_question(offer_of(project, on=AFTER_LIST_END)) is not None
+        return any(remark.kind == "ended-list-price" for remark in offer_of(project, on=AFTER_LIST_END).remarks)
 
     project = confirmed(priced_server(**BINDING), LIST_END)
     assert [has_ended_subscriptions(offer_of(project, on=day)) for day in (LIST_END, AFTER_LIST_END)] == [False, True]
     assert is_asked(project)
-    assert not is_asked(confirmed(project, AFTER_LIST_END))
+    assert is_asked(confirmed(project, AFTER_LIST_END))
     listed = line_of(project, SUBSCRIPTION).unit_net
     assert is_asked(entered(project, SUBSCRIPTION, unit_net=listed))
     assert not is_asked(entered(project, SUBSCRIPTION, on=AFTER_LIST_END, unit_net=listed))

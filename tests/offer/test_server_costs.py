@@ -142,9 +142,10 @@ def test_the_terminal_names_a_subscription_of_the_offer():
     assert "--set pve-premium-1.net=" in str(warning)
 
 
-def test_confirming_the_catalogues_subscriptions_does_not_renew_their_list():
+def test_confirming_the_catalogues_subscriptions_renews_their_list_only_after_its_end():
     later = date(2027, 3, 1)
-    catalogue = confirm_subscription_prices(SIZER.catalogue, later, ENGLISH)
+    assert describe_ending_subscriptions(confirm_subscription_prices(SIZER.catalogue, later, ENGLISH), later) is None
+    catalogue = confirm_subscription_prices(SIZER.catalogue, DAY, ENGLISH)
     assert describe_ending_subscriptions(SIZER.catalogue, DAY) is None
     assert "10 January 2027" in str(describe_ending_subscriptions(catalogue, later))
     for part in catalogue.subscriptions:
