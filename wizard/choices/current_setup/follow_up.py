@@ -10,6 +10,7 @@ from wizard.choices.current_setup.subscriptions import RENEWAL_ONLY_PATH, with_r
 from wizard.choices.current_setup.verdict import unpriced_items_note
 from wizard.model.inputs.held_subscriptions import Held
 from wizard.model.inputs.project import Project
+from wizard.model.inputs.site_settings import branch_count
 from wizard.model.labels.names import TOPOLOGY_LABELS, join_texts, join_with_and
 from wizard.model.results.change_pricing import Change
 from wizard.model.results.design import Design
@@ -31,9 +32,8 @@ def continues_sale(project: Project) -> bool:
 def count_sold_nodes(project: Project) -> int:
     """Return the nodes of a follow-up's current setup, in all identical branches."""
     assert project.existing.configuration is not None
-    branches = {site.name: site.count for site in project.sites}
     clusters = project.existing.configuration.clusters
-    return sum(cluster.nodes * branches.get(cluster.site or "", 1) for cluster in clusters)
+    return sum(cluster.nodes * branch_count(project, cluster.site) for cluster in clusters)
 
 
 def describe_sold_hardware(project: Project) -> Text:

@@ -1,4 +1,4 @@
-"""Tell the seller when the bundled list of Proxmox's prices ends. Confirming such a price does not renew it."""
+"""Tell the seller when the bundled list of Proxmox's prices ends. An offer's confirmation does not renew it."""
 
 from __future__ import annotations
 
