@@ -100,4 +100,4 @@ def offer_with(*lines, **fields):
         BillGroup("", heading, tuple(line for line in lines if line.group == heading), Decimal(0), Decimal(0))
         for heading in headings
     )
-    return replace(_small_offer(), **{"groups": groups} | fields)
+    return replace(_small_offer(), **{"groups": groups, "example_month": None} | fields)
