@@ -18,7 +18,7 @@ from wizard.model.inputs.project import Backup, Site
 from wizard.model.inputs.workload import GuestGroup
 from wizard.model.parts.configuration import storage_family
 from wizard.model.values.faults import InputFault
-from wizard.offer.editing.confirmation import confirm_prices, price_question
+from wizard.offer.editing.confirmation import confirm_prices, price_questions
 from wizard.offer.editing.grid import enter_in_row, grid_rows, server_builds
 from wizard.offer.editing.server_prices import confirm_server_prices
 from wizard.offer.editing.target_price import with_target_price
@@ -247,12 +247,13 @@ class Walk:
 
     def confirmation(self):
         deal = self.deal.terms(mode="binding")
-        question = price_question(deal.offer)
-        if question is not None:
+        for question in price_questions(deal.offer).values():
             answer = self.dice.choice(question.answers)
             before = deal.total
-            deal.apply(confirm_prices(deal.project, deal.offer, DAY, keeps_estimates=answer.keeps_estimates))
-            assert (deal.total - before, price_question(deal.offer)) == (answer.difference_net, None), self.log
+            left = price_questions(deal.offer).keys() - {question.topic}
+            keeps = answer.keeps_estimates
+            deal.apply(confirm_prices(deal.project, deal.offer, DAY, question.topic, keeps_estimates=keeps))
+            assert (deal.total - before, price_questions(deal.offer).keys()) == (answer.difference_net, left), self.log
         builds = server_builds(grid_rows(deal.offer))
         before = deal.total
         deal.apply(confirm_server_prices(deal.project, builds, [build.key for build in builds], DAY))

@@ -24,7 +24,6 @@ WORDINGS = {
     "tape.fill/not-included": 2,  # likewise
     "removable.filesystems": 2,  # likewise
     "network.uplinks_per_switch/assumed-connector": 2,  # everywhere, or only where no connector can be entered
-    "backup.gbps/slower-switches": 2,  # with and without an entered speed of the switches
     "network.uplinks_per_switch/copper-module": 2,  # copper modules, or QSA adapters
     "network.uplinks_per_switch/copper-module-{target}": 2,  # likewise
     "network.production_links/one-card": 2,  # with and without Corosync on that card

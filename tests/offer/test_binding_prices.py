@@ -31,7 +31,7 @@ from tests.support.prices.server_quotes import quote
 from wizard.model.inputs.answers import with_answers
 from wizard.model.values.faults import InputFault
 from wizard.offer.checks.open_points import open_points
-from wizard.offer.editing.confirmation import confirm_prices, price_question
+from wizard.offer.editing.confirmation import confirm_prices, price_questions
 from wizard.offer.editing.target_price import with_target_price
 from wizard.offer.editing.usual_terms import with_usual_margin
 from wizard.offer.items.position_edits import add_position, change_terms, remove_position
@@ -66,12 +66,12 @@ def actions(project, **options):
 
 def test_list_prices_need_one_confirmation_which_changes_no_amount():
     project = priced_server(**BINDING)
-    assert (blockers(project), actions(project)) == ({SUBSCRIPTION}, ["Confirm the prices"])
-    (answer,) = price_question(offer_of(project)).answers
+    assert (blockers(project), actions(project)) == ({SUBSCRIPTION}, ["Confirm the list prices"])
+    (answer,) = price_questions(offer_of(project))["subscriptions"].answers
     offer = offer_of(confirmed(project))
-    assert (offer.sendable, offer.indicative, price_question(offer)) == (True, False, None)
+    assert (offer.sendable, offer.indicative, price_questions(offer)) == (True, False, {})
     assert (offer.total_net, answer.difference_net) == (offer_of(project).total_net, 0)
-    assert price_question(offer_of(priced_server())) is None
+    assert price_questions(offer_of(priced_server())) == {}
 
 
 def test_a_confirmation_does_not_make_an_example_price_of_hardware_the_sellers():
@@ -84,7 +84,8 @@ def test_either_answer_on_the_estimate_costs_what_it_says(keeps_estimates):
     project = changed(priced_server(**BINDING, discount_percent=10), ESTIMATE, unit_net=None)
     before = offer_of(project)
     estimate = line_of(project, ESTIMATE).net
-    (answer,) = (answer for answer in price_question(before).answers if answer.keeps_estimates == keeps_estimates)
+    answers = price_questions(before)["accessories"].answers
+    (answer,) = (answer for answer in answers if answer.keeps_estimates == keeps_estimates)
     assert answer.difference_net == (0 if keeps_estimates else -estimate * Decimal("0.9"))
     project = confirmed(project, keeps_estimates=keeps_estimates)
     assert offer_of(project).total_net == before.total_net + answer.difference_net
@@ -102,10 +103,10 @@ def test_a_kept_estimate_is_charged_at_every_site():
 
 def test_what_a_servers_price_includes_is_asked_only_once_it_has_a_price():
     with_cost = entered(change_terms(tiny_project("server"), **BINDING), SERVER, purchase_net=5000)
-    assert price_question(offer_of(with_cost)) is None
+    assert "accessories" not in price_questions(offer_of(with_cost))
     assert CHASSIS in blockers(confirmed(with_cost))
     with_price = entered(with_cost, SERVER, unit_net=9000)
-    assert len(price_question(offer_of(with_price)).answers) == 1
+    assert len(price_questions(offer_of(with_price))["accessories"].answers) == 1
     assert not blockers(confirmed(with_price))
 
 
@@ -226,19 +227,19 @@ def test_confirming_a_price_from_the_sellers_list_does_not_extend_it():
 @pytest.mark.parametrize("key", [MEMORY, SERVER])
 def test_a_cost_without_a_last_day_is_confirmed_again_after_thirty_days(key):
     project = confirmed(entered(ready(), key, purchase_net=700, unit_net=9000))
-    assert price_question(offer_of(project, on=after_days(30))) is None
-    assert len(price_question(offer_of(project, on=after_days(31))).doubts) == 1
-    assert price_question(offer_of(confirmed(project, after_days(31)), on=after_days(31))) is None
+    assert price_questions(offer_of(project, on=after_days(30))) == {}
+    assert len(price_questions(offer_of(project, on=after_days(31)))["costs"].details) == 1
+    assert price_questions(offer_of(confirmed(project, after_days(31)), on=after_days(31))) == {}
     # A confirmation of other things leaves the cost as old as it is.
-    assert price_question(offer_of(confirmed(project, after_days(20)), on=after_days(31))) is not None
+    assert price_questions(offer_of(confirmed(project, after_days(20)), on=after_days(31)))
 
 
 def test_the_cost_of_a_whole_server_replaces_the_old_costs_of_its_parts():
     later = after_days(31)
     project = entered(ready(with_costs=True), SERVER, on=later, unit_net=9000)
-    assert price_question(offer_of(confirmed(project), on=later)).doubts
+    assert price_questions(offer_of(confirmed(project), on=later))["costs"]
     project = entered(project, SERVER, on=later, purchase_net=5000)
-    assert price_question(offer_of(confirmed(project), on=later)) is None
+    assert price_questions(offer_of(confirmed(project), on=later)) == {}
 
 
 def test_subscriptions_from_an_ended_list_stay_open_until_the_seller_prices_them():
@@ -269,7 +270,7 @@ def test_a_subscription_leaves_the_bundled_list_only_with_another_price():
 
 def test_a_sent_offer_asks_nothing_and_is_renewed_only_after_its_last_day():
     project = sent(with_answers(priced_server(**BINDING), {"customer.name": ""}))
-    assert (price_question(offer_of(project)), actions(project)) == (None, [])
+    assert (price_questions(offer_of(project)), actions(project)) == ({}, [])
     assert [is_renewable(project, after_days(day)) for day in (30, 31)] == [False, True]
 
 

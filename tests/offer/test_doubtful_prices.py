@@ -13,7 +13,7 @@ from wizard.documents.pdf.document import pdf
 from wizard.flow.offers import make_offer
 from wizard.model.values.text import ENGLISH
 from wizard.offer.checks.open_points import open_points
-from wizard.offer.editing.confirmation import confirm_prices, price_question
+from wizard.offer.editing.confirmation import confirm_prices, price_questions
 from wizard.offer.editing.grid import enter_in_row, grid_rows
 from wizard.offer.items.position_edits import change_position
 from wizard.offer.scope.services import with_day_rate
@@ -31,8 +31,8 @@ def confirm(deal, day):
 
 
 def doubts(deal, day):
-    question = price_question(offer_on(deal, day))
-    return [] if question is None else [str(text) for text in question.doubts]
+    asked = price_questions(offer_on(deal, day))
+    return [str(text) for topic in ("day-rate", "costs") if topic in asked for text in asked[topic].details]
 
 
 def enter(deal, field, day=DAY, share=1):
@@ -60,9 +60,9 @@ def with_services(deal, rate=1250, *, is_own=False):
 def assert_asked_once(deal, day):
     before = offer_on(deal, day)
     assert before.sendable, "a script finalises as before"
-    assert [str(point.action) for point in open_points(before)] == ["Confirm the prices"]
+    assert [point.question for point in open_points(before)] == ["prices"]
     after = offer_on(confirm(deal, day), day)
-    assert (list(open_points(after)), price_question(after)) == ([], None)
+    assert (list(open_points(after)), price_questions(after)) == ([], {})
     assert (after.total_net, after.costing.cost_net) == (before.total_net, before.costing.cost_net)
 
 
@@ -96,7 +96,7 @@ def test_the_question_about_accessories_leaves_expired_subscriptions_open():
     deal = deal_of(3, customer__name="Imaginary Ltd", availability__ha=False)
     deal.terms(mode="binding", vendor="Example IT", warranty="3 years, next business day")
     offer = offer_on(confirm(enter(deal, "unit_net"), AFTER_THE_LIST), AFTER_THE_LIST)
-    assert (price_question(offer), offer.sendable) == (None, False)
+    assert (price_questions(offer), offer.sendable) == ({}, False)
     assert [str(point.action) for point in open_points(offer)] == ["Update Proxmox prices"]
 
 

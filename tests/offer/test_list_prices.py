@@ -14,7 +14,7 @@ from wizard.offer.checks.open_points import open_points
 from wizard.offer.checks.order_checks import is_at_list_price, is_cable
 from wizard.offer.checks.send_checks import describe_doubtful_prices
 from wizard.offer.currency import change_currency, with_currency
-from wizard.offer.editing.confirmation import confirm_prices, moved_prices_question, price_question
+from wizard.offer.editing.confirmation import confirm_prices, moved_prices_question, price_questions
 from wizard.offer.items.list_prices import keep_typed_prices, use_list_prices
 from wizard.offer.items.position_edits import enter_value
 from wizard.prices.catalogue.part_edits import edit_part, renew_subscription_prices
@@ -58,9 +58,9 @@ def francs(rate):
 
 def test_a_confirmed_subscription_follows_a_renewal():
     deal = confirm(binding_deal())
-    assert (subscription(deal).unit_net, price_question(deal.offer)) == (550, None)
+    assert (subscription(deal).unit_net, price_questions(deal.offer)) == (550, {})
     deal.use_prices(renewed())
-    assert (subscription(deal).unit_net, price_question(deal.offer)) == (580, None)
+    assert (subscription(deal).unit_net, price_questions(deal.offer)) == (580, {})
     assert moved_prices_question(deal.offer) is None
     assert deal.total == confirm(binding_deal().use_prices(renewed())).total
 
@@ -83,13 +83,13 @@ def test_another_bundled_price_has_to_be_confirmed_again():
     dearer = SIZER.catalogue.with_each_price(lambda price: price.model_copy(update={"net": price.net + 1}))
     deal.use_prices(replace(SIZER, catalogue=dearer))
     assert subscription(deal).unit_net == 551
-    assert "subscriptions’ list prices" in str(price_question(deal.offer).text)
+    assert list(price_questions(deal.offer)) == ["subscriptions"]
 
 
 def test_a_confirmation_survives_a_change_of_currency():
     deal = confirm(binding_deal(francs("0.9371")))
     deal.apply(change_currency(deal.project, OfferCurrency(code="GBP", rate=Decimal("0.8613"), date=DAY)))
-    assert price_question(deal.offer) is None
+    assert price_questions(deal.offer) == {}
 
 
 def test_a_typed_price_and_a_sent_revision_stay():
@@ -115,7 +115,7 @@ def test_an_earlier_confirmation_stays_until_the_seller_takes_the_list_price(cur
     assert str(question.use_title).startswith(f"Use the list prices · +{question.difference_net:,.2f}")
     deal.apply(use_list_prices(deal.project, deal.offer, DAY))
     assert (subscription(deal).unit_net, deal.total) == (Decimal(now), total + question.difference_net)
-    assert (moved_prices_question(deal.offer), price_question(deal.offer)) == (None, None)
+    assert (moved_prices_question(deal.offer), price_questions(deal.offer)) == (None, {})
 
 
 def test_an_earlier_confirmation_is_recognised_after_the_exchange_rate_has_changed():
@@ -128,7 +128,7 @@ def test_an_earlier_confirmation_is_recognised_after_the_exchange_rate_has_chang
 def test_a_price_that_the_seller_keeps_is_asked_about_again_only_if_the_list_moves_again():
     deal = confirm_as_before(binding_deal()).use_prices(renewed())
     deal.apply(keep_typed_prices(deal.project, deal.offer, DAY))
-    assert (subscription(deal).unit_net, moved_prices_question(deal.offer)) == (550, None)
+    assert (subscription(deal).unit_net, moved_prices_question(deal.offer)) == (550, {})
     assert "−" in str(moved_prices_question(deal.use_prices(renewed(500, 2000)).offer).use_title)
 
 

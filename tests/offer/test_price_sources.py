@@ -14,9 +14,8 @@ from wizard.flow.offers import make_offer
 from wizard.model.values.text import ENGLISH
 from wizard.offer.editing.grid import enter_in_row, grid_rows
 from wizard.offer.editing.grid_headings import HeadingRow, with_headings
-from wizard.offer.editing.price_sources import describe_other_prices
+from wizard.offer.editing.price_sources import describe_hardware_prices, describe_subscription_prices
 from wizard.offer.items.position_edits import change_group
-from wizard.offer.scope.services import with_day_rate
 
 
 @pytest.mark.parametrize("cost", [None, Decimal(100)])
@@ -30,11 +29,9 @@ def test_expired_bundled_prices_are_not_the_sellers_own(cost):
         else:
             project = enter_in_row(project, row, rows, "purchase_net", cost, DAY)
     offer = deal.apply(project).terms(margin_percent=Decimal(18)).offer
-    assert describe_other_prices(offer) is None
+    assert describe_hardware_prices(offer) is None
     later = make_offer(deal.project, deal.assessment, on=DAY.replace(year=2030), view="internal")
-    assert str(describe_other_prices(later)) == "Yours, plus the bundled Proxmox prices"
-    deal.apply(with_day_rate(deal.propose_services().project, Decimal(1250)))
-    assert str(describe_other_prices(deal.offer)) == "Yours, plus example prices in 1 row"
+    assert str(describe_subscription_prices(later)).startswith("List prices, valid until")
 
 
 def test_a_cost_does_not_change_the_date_of_a_list_price():

@@ -12,7 +12,7 @@ from tests.support.tutorial import load_prices
 from wizard.flow.offers import make_offer
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.values.text import ENGLISH
-from wizard.offer.editing.confirmation import confirm_prices, price_question
+from wizard.offer.editing.confirmation import confirm_prices, price_questions
 from wizard.offer.editing.grid import enter_in_row, grid_rows, server_builds
 from wizard.offer.editing.server_prices import confirm_server_prices
 from wizard.offer.items.subscription_list import describe_ending_subscriptions, subscription_warnings
@@ -69,10 +69,11 @@ def test_the_sample_list_needs_no_example_card(listed, guests):
 def test_either_answer_settles_the_confirmation_at_the_amount_that_it_shows(listed, keeps_estimates, difference):
     deal = binding(sizer=listed, discount_percent=3)
     before = deal.total
-    (answer,) = (one for one in price_question(deal.offer).answers if one.keeps_estimates == keeps_estimates)
+    answers = price_questions(deal.offer)["accessories"].answers
+    (answer,) = (one for one in answers if one.keeps_estimates == keeps_estimates)
     deal.apply(confirm_prices(deal.project, deal.offer, DAY, keeps_estimates=keeps_estimates))
     assert deal.total - before == answer.difference_net == difference
-    assert (price_question(deal.offer), deal.offer.sendable) == (None, True)
+    assert (price_questions(deal.offer), deal.offer.sendable) == ({}, True)
 
 
 def test_a_typed_margin_is_shown_as_typed_and_the_estimate_is_named(listed):

@@ -131,7 +131,7 @@ def check_backups(selectable):
 def check_room(choices):
     for choice, other in permutations(choices, 2):
         own, others = (entry.design.main.design.storage.usable_bytes for entry in (choice, other))
-        if choice.estimate.total_net < other.estimate.total_net and own >= others + TIB / 10:
+        if choice.estimate.total_net < other.estimate.total_net and others < own * 0.9 and own >= others + TIB / 10:
             assert describe_greater_room(choice, choices) is not None
 
 

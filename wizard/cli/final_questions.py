@@ -21,7 +21,7 @@ from wizard.offer.checks.open_points import (
     with_link_upgrade_accepted,
     with_servers_confirmed,
 )
-from wizard.offer.editing.confirmation import confirm_prices, price_question
+from wizard.offer.editing.confirmation import confirm_prices, price_questions
 from wizard.offer.items.list_prices import keep_typed_prices
 from wizard.offer.items.subscription_list import UPDATE_PROXMOX_PRICES, subscription_warnings
 
@@ -42,7 +42,7 @@ def with_accepted(
     answered = project
     if "prices" in options.accept:
         answered = keep_typed_prices(answered, offer, options.on)
-        if price_question(offer) is not None:
+        if price_questions(offer):
             answered = confirm_prices(answered, offer, options.on, keeps_estimates=True)
     if "link" in options.accept:
         answered = with_link_upgrade_accepted(answered, offer, language)
@@ -59,15 +59,17 @@ def with_accepted(
 
 def describe_open_questions(project: Project, offer: Offer, size: SizeFunction) -> Iterator[Text]:
     """Yield each open question on an internal offer, followed by the flag or the command that answers it."""
+    asked: dict[Question, list[Text]] = {}
     for point in _open_points(project, offer, size):
         if point.action == UPDATE_PROXMOX_PRICES:
             yield from point.reasons
             yield from subscription_warnings(offer)
             yield Text("If they still hold, run: rackwright prices --confirm-subscriptions --out FILE --use")
-        if point.question is None:
-            continue
-        yield from point.remarks
-        yield _HINTS[point.question]
+        if point.question is not None:
+            asked.setdefault(point.question, []).extend(point.remarks)
+    for question, remarks in asked.items():
+        yield from remarks
+        yield _HINTS[question]
 
 
 def _open_points(project: Project, offer: Offer, size: SizeFunction) -> Iterator[OpenPoint]:

@@ -8,7 +8,7 @@ from typing import Final
 from wizard.model.values.text import Text
 
 WORKLOAD_QUESTION: Final = Text("What do you run today?")
-STAFF_QUESTION: Final = Text("Go by your staff")
+STAFF_QUESTION: Final = Text("Number of staff")
 STAFF_HINT: Final = Text("We assume files, logins and a database.")
 STAFF_OPTION: Final = Text("up to {n} staff")
 COUNT_QUESTION: Final = Text("Or count servers")

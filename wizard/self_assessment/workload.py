@@ -90,13 +90,13 @@ def describe_workload(project: Project) -> Text:
     if size is not None:
         text = Text("For up to {staff} staff, we assume {vms} and {data} of data.", staff=staff_limits()[size])
     elif entered.guests is None and entered.disk is not None:
-        text = Text("For {data} of data. We assume {vms} and their sizes.")
+        text = Text("Sized for {data} of data, on {vms} of typical size.")
     elif entered.disk is None:
-        text = Text("For {vms}. We assume their sizes, with {data} of data in all.")
+        text = Text("Sized for {vms} of typical size, which we assume to hold {data} of data.")
     elif entered.vcpus is None or entered.memory is None:
-        text = Text("For {vms} and {data} of data. We assume the computing power that they need.")
+        text = Text("Sized for {vms} and {data} of data, with typical processor and memory needs.")
     else:
-        text = Text("For {vms} and {data} of data.")
+        text = Text("Sized for {vms} and {data} of data.")
     text = text.filled(
         vms=Text("{n:virtual server|virtual servers}", n=sized.guests or 0), data=plain_size(sized.disk or 0)
     )

@@ -23,7 +23,7 @@ from wizard.model.inputs.answers import with_answers
 from wizard.model.parts.catalogue import Drive
 from wizard.model.parts.price_mapping import PriceMapping
 from wizard.model.values.text import ENGLISH
-from wizard.offer.editing.confirmation import confirm_prices, price_question
+from wizard.offer.editing.confirmation import confirm_prices, price_questions
 from wizard.offer.editing.grid import enter_in_row, server_builds
 from wizard.offer.editing.server_prices import confirm_server_prices
 from wizard.offer.editing.service_choice import service_choice
@@ -143,10 +143,10 @@ def confirm_servers(state, folder):
 
 
 def answer_question(state, folder, *, keeps_estimates):
-    question = price_question(state.offer)
-    if question is None:
+    questions = price_questions(state.offer)
+    if not questions:
         return None
-    for answer in question.answers:
+    for answer in questions.get("accessories", next(iter(questions.values()))).answers:
         if answer.keeps_estimates == keeps_estimates:
             project = confirm_prices(state.project, state.offer, DAY, keeps_estimates=keeps_estimates)
             return Outcome(state.edited(project), Promise(change_of_total=answer.difference_net))

@@ -41,6 +41,15 @@ def open_actions(person: Person) -> list[str]:
     return [str(point.action) for point in open_documents(person).points]
 
 
+def open_row(person: Person, name: str) -> str:
+    """Open the form of a row of the offer, and return its words."""
+    form = getattr(open_documents(person).card, name).form
+    if not form.is_open:
+        person.click(form.button)
+    person.wait()
+    return person.words(form)
+
+
 def enter_company(person: Person, link: QPushButton, name: str) -> None:
     """Open Branding with a link of Documents, type the company's name, and return."""
     person.click(link)

@@ -85,7 +85,7 @@ def _has_unreachable_content(area: QScrollArea) -> bool:
 
 def _is_clipped(widget: QWidget, window: MainWindow) -> bool:
     if isinstance(widget, QLabel):
-        if widget is window.top_bar.title or not widget.text():
+        if widget is window.top_bar.title or widget.objectName() == "row-line" or not widget.text():  # Both are elided.
             return False
         if widget.wordWrap():
             return widget.heightForWidth(widget.width()) > widget.height() + 2

@@ -6,7 +6,7 @@ import re
 from typing import cast
 
 from PySide6.QtCore import QEvent, QPoint, Qt
-from PySide6.QtGui import QKeyEvent, QKeySequence, QTextDocumentFragment
+from PySide6.QtGui import QAction, QKeyEvent, QKeySequence, QTextDocumentFragment
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QAbstractButton, QApplication, QComboBox, QLabel, QLineEdit, QMenu, QWidget
 from pytestqt.qtbot import QtBot
@@ -269,7 +269,12 @@ class Person:
         if not self.window.content.shows_documents:
             self.go(StepId.OFFER)
             self.click(self.found(QAbstractButton, "tab-documents"))
-        self.click(self.found(QAbstractButton, f"document-{document}"))
+        entry = self.window.findChild(QAction, f"document-{document}")
+        if entry is None:
+            self.click(self.found(QAbstractButton, f"document-{document}"))
+        else:
+            assert entry.isEnabled()
+            entry.trigger()
         self.wait()
 
     def save_document(self, document: str = "offer") -> None:

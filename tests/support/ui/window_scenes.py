@@ -27,6 +27,7 @@ from wizard.ui.files.dialogs import Dialogs
 from wizard.ui.files.list_dialog import ImportReviewDialog
 from wizard.ui.help.bug_report import BugReportDialog
 from wizard.ui.inventory.vm_choice_dialog import VmChoiceDialog
+from wizard.ui.offer.documents.row_form import RowForm
 from wizard.ui.offer.items.side_cards import SidePanel
 from wizard.ui.pages.design import RecommendationPage
 from wizard.ui.pages.offer import OfferPage
@@ -93,8 +94,18 @@ def _offer_views(window: MainWindow, page: OfferPage) -> Iterator[str]:
 
 
 def _unfolded(page: OfferPage, name: str) -> Iterator[str]:
+    forms = [form for form in page.findChildren(RowForm) if form.button.isVisible()]
+    for form in forms:
+        form.button.setChecked(True)
+        yield from _with_open_sections(page, form, f"{name} {form.button.objectName()}")
+        form.close_form()
+    if not forms:
+        yield from _with_open_sections(page, page, name)
+
+
+def _with_open_sections(page: OfferPage, inside: QWidget, name: str) -> Iterator[str]:
     opened = []
-    for section in page.findChildren(CollapsibleSection):
+    for section in inside.findChildren(CollapsibleSection):
         if section.button.isVisible() and not section.is_open:
             section.button.setChecked(True)
             opened.append(section)

@@ -45,6 +45,6 @@ def test_the_sellers_server_and_only_their_parts_cost_what_the_line_says(person)
 def test_request_prices_opens_the_request_for_a_quote(person):
     person.click(person.found(QPushButton, "request-prices"))
     person.wait()
-    tile = person.found(QPushButton, "document-request")
+    tile = person.found(QPushButton, "other-documents")
     assert tile.isVisible()
-    assert tile.isChecked()
+    assert tile.text() == "Request for a quote"

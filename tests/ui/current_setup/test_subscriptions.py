@@ -5,6 +5,7 @@ from datetime import date
 from decimal import Decimal
 
 import pytest
+from PySide6.QtGui import QAction
 from PySide6.QtWidgets import QAbstractButton, QPushButton
 
 from tests.support.contracts import A_YEAR_LATER, END_OF_TERM, ONLY_RENEWAL, follow_up
@@ -100,7 +101,7 @@ def test_a_renewal_alone_keeps_one_tick_and_skips_the_design(seller):
     seller.press("Ctrl+E")
     seller.wait()
     assert seller.session.documents.current == "offer"
-    assert not seller.found(QPushButton, "document-slides").isEnabled()
+    assert not seller.window.findChild(QAction, "document-slides").isEnabled()
     seller.session.undo()
     assert all(button.isVisible() for button in view.rail.buttons)
 

@@ -25,9 +25,9 @@ def open_advice_row(person: Person, **answers):
 def test_an_answer_is_priced_once_it_is_shown_and_is_one_undo_step(person: Person) -> None:
     advice = open_advice_row(person)
     pricer = advice.assumptions.pricer
-    assert (advice.fold.is_open, pricer.busy, pricer.prices) == (False, False, {})
+    assert (advice.form.is_open, pricer.busy, pricer.prices) == (False, False, {})
     before = person.session.project
-    person.click(advice.fold.button)
+    person.click(advice.form.button)
     assert wait_while(lambda: pricer.busy)
     person.rest()
     stated = pricer.prices["growth-10"].total_net
@@ -40,7 +40,7 @@ def test_an_answer_is_priced_once_it_is_shown_and_is_one_undo_step(person: Perso
     person.wait()
     assert person.session.project.workload.growth_percent_per_year == 10
     assert person.session.assessment.offer_total_net == stated
-    assert "Growth" not in person.words(advice)
+    assert "Growth" not in person.words(advice.form)
     assert person.focus().objectName() == "assumption-vcpus-4"
     person.press("Ctrl+Z")
     assert person.session.project == before
@@ -50,15 +50,11 @@ def test_an_answer_is_priced_once_it_is_shown_and_is_one_undo_step(person: Perso
     person.click(person.found(QPushButton, "confirm-assumptions"))
     person.wait()
     assert not advice.assumptions.isVisible()
-    assert person.focus() is advice.fold.button
+    assert person.focus() is advice.form.done_button
     assert person.session.offer_total() == total
 
 
-def test_costly_licences_unfold_advice_once(person: Person) -> None:
+def test_costly_licences_make_advice_amber_but_block_nothing(person: Person) -> None:
     advice = open_advice_row(person, existing__hypervisor="vmware", workload__groups__0__software=["windows-server"])
-    assert advice.fold.is_open
-    assert not advice.points
-    person.click(advice.fold.button)
-    person.fill("customer.name", "Sample Works")
-    person.wait()
-    assert not advice.fold.is_open
+    assert (advice.summary.text(), advice.mark.text()) == ("Microsoft licences could add considerable costs.", "!")
+    assert (advice.form.is_open, advice.points) == (False, [])

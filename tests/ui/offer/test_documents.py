@@ -10,7 +10,7 @@ from PySide6.QtGui import QKeyEvent
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication, QLabel, QPushButton, QWidget
 
-from tests.support.ui.at_offer import click_tab, current_offer_page, open_actions, open_documents
+from tests.support.ui.at_offer import click_tab, current_offer_page, open_actions, open_documents, open_row
 from tests.support.ui.offer_page import edit_cell, items_tab
 from tests.support.ui.person import Person
 from tests.support.ui.waiting import wait_while
@@ -52,7 +52,7 @@ def test_a_typed_list_and_only_next_end_at_the_bill_in_pdf_and_excel(person: Per
         person.wait()
         assert not [widget for widget in person.window.findChildren(QWidget) if widget.isVisible() and is_red(widget)]
     assert person.found(QPushButton, "document-bill").isChecked()
-    assert "Still to do" not in person.words(person.window)
+    assert "need an answer" not in person.words(person.window)
     assert person.found(QPushButton, "main-action").text() == "Save PDF and Excel …"
     click(person, "main-action")
     pdf, book = sorted(person.answers.directory.iterdir())
@@ -98,13 +98,11 @@ def test_a_sale_below_cost_shows_no_cost_in_documents_and_is_settled_in_prices(p
     edit_cell(person, 0, "unit_net", "1000")
     edit_cell(person, 1, "purchase_net", "777.77 each")  # is refused
     make_binding(person)
-    for name in ("offer-advice", "confirmation-details"):
-        click(person, name)
-    texts = [person.words(person.window)]
+    texts = [open_row(person, row) for row in ("advice", "accessories", "prices")]
+    texts.append(person.words(person.window))
     for widget in filter(QWidget.isVisible, person.window.findChildren(QWidget)):
         texts += (widget.toolTip(), widget.accessibleName(), widget.accessibleDescription())
-    # The caution about the project file says nothing about this deal.
-    shown = "\n".join(texts).replace("contains your purchase prices, so do not send it", "")
+    shown = "\n".join(texts)
     for secret in ("777.77", "margin", "purchase price", "below cost"):
         assert [line for line in shown.splitlines() if secret in line.casefold()] == []
     click(person, "open-inputs")
@@ -140,15 +138,15 @@ def test_the_confirmation_keeps_the_estimates_or_takes_off_the_amount_that_it_na
     person.fill("offer.discount_percent", "10")
     make_binding(person)
     total = person.session.offer_total()
-    answer = person.found(QPushButton, "confirm-prices").text()
+    answer = person.found(QPushButton, "confirm-accessories").text()
     click(person, "keep-estimates")
-    assert "Confirm the prices" not in open_actions(person)
+    assert "Confirm what the prices include" not in open_actions(person)
     assert person.session.offer_total() == total
     person.session.undo()
     person.wait()
-    click(person, "confirm-prices")
-    assert "Confirm the prices" not in open_actions(person)
-    assert answer == f"All included · −{total - person.session.offer_total():,.2f} EUR"
+    click(person, "confirm-accessories")
+    assert "Confirm what the prices include" not in open_actions(person)
+    assert answer == f"Yes, −{total - person.session.offer_total():,.2f} EUR"
 
 
 def test_a_former_list_price_follows_the_list_by_the_amount_that_its_button_names(person: Person) -> None:
@@ -170,7 +168,7 @@ def test_a_former_list_price_follows_the_list_by_the_amount_that_its_button_name
 
 
 def test_a_returned_request_is_loaded_as_costs(person: Person) -> None:
-    open_documents(person, "request").files.options.kind_checkboxes["pdf"].click()
+    open_documents(person, "request").card.files.options.kind_checkboxes["pdf"].click()
     click(person, "main-action")
     (path,) = person.window.exports.written_files
     book = openpyxl.load_workbook(path, data_only=True)
@@ -199,8 +197,6 @@ def test_tab_reaches_every_control_of_both_tabs_in_the_order_of_their_blocks(per
     page = current_offer_page(person)
     documents = page.documents
     prices = items_tab(person)
-    for name in ("more-customer", "more-files", "files-more"):
-        click(person, name)
     for key, blocks in (
         ("documents", (documents.tiles, *documents.card.rows, documents.preview, documents.footer)),
         ("prices", (prices.grid.parentWidget(), prices.totals, prices.margin)),

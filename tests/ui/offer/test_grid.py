@@ -200,7 +200,7 @@ def test_sending_needs_both_names_and_the_tax_for_a_customer_abroad(person):
     person.fill("customer.name", "Example Ltd")
     person.wait()
     assert not send.isEnabled()
-    enter_company(person, open_documents(person).footer.links[0], "Example IT")
+    enter_company(person, person.found(QPushButton, "seller-branding"), "Example IT")
     assert open_documents(person).footer.main_button.isEnabled()
     assert "Which tax applies?" in person.words()
     person.click(person.found(QPushButton, "tax-0"))

@@ -85,7 +85,7 @@ def test_the_example_rate_is_counted_and_reached_like_other_example_prices(perso
     assert tab.model.has_day_rate(tab.grid.current_record())
     edit_cell(person, tab.grid, tab.grid.currentIndex().row(), COLUMN_NUMBERS["unit_net"], "1250")
     assert tab.examples_button.accessibleName() == f"{items} example prices"
-    assert open_documents(person).card.prices.summary.text().startswith(f"{items} example prices")
+    assert open_documents(person).card.prices.summary.text().startswith("Example prices from")
 
 
 def marks(person: Person) -> list[tuple[str, ...] | None]:
@@ -96,12 +96,12 @@ def test_advice_asks_once_what_a_custom_service_is_and_its_details_change_the_an
     project = add_position(person.session.project, "Move the VMs", unit_net=9000)
     person.session.apply_change(add_position(project, "Travel expenses", unit_net=300), Text("Item added"))
     advice = open_documents(person).card.advice
-    advice.go_to_point()
+    advice.form.button.click()
     person.wait()
     person.click(person.found(QPushButton, "mark-own-2"))
     person.wait()
-    assert "Travel expenses" not in person.words(advice)
-    assert person.words(advice).count("Move the VMs") == 1
+    assert "Travel expenses" not in person.words(advice.form)
+    assert person.words(advice.form).count("Move the VMs") == 1
     person.click(person.found(QPushButton, "mark-own-1-migration"))
     assert marks(person) == [("migration",), ()]
     person.session.undo()

@@ -24,6 +24,7 @@ from tests.support.ui.at_offer import (
     finalise,
     open_actions,
     open_documents,
+    open_row,
 )
 from tests.support.ui.offer_totals import (
     assert_totals_match_json,
@@ -213,7 +214,7 @@ def test_a_sent_revision_is_frozen_and_the_next_lists_its_changes(person: Person
     directory = person.answers.directory or Path()
     sent_files = {path.name: path.read_bytes() for path in directory.glob("*_RevA_*")}
     assert {name.partition(".")[2] for name in sent_files} == {"pdf", "xlsx"}
-    assert f"Folder: {directory.name}" in person.words()
+    assert f"in “{directory.name}”" in person.words()
     # A project without a file is saved next to the exported files.
     assert person.session.path.parent == directory
     saved = read_project(person.session.path)
@@ -221,7 +222,7 @@ def test_a_sent_revision_is_frozen_and_the_next_lists_its_changes(person: Person
     (sent,) = saved.revisions
     assert not person.session.dirty
     assert person.session.undo_name is None, "no undo takes back what went out"
-    assert label_text(person, "revision-state") == "Revision A is final. Now email the PDF."
+    assert "Revision A is final. Now email the PDF." in person.words()
     assert person.focus().accessibleName() == "Open folder", "the next key stays on the page"
     person.press("Return")
     assert (person.answers.folders, person.session.project) == ([directory], saved)
@@ -241,7 +242,7 @@ def test_a_sent_revision_is_frozen_and_the_next_lists_its_changes(person: Person
     person.wait()
     open_documents(person)
     person.wait()
-    assert label_text(person, "revision-state") == "Revision B is a draft. Changes since A:"
+    assert "Revision B is a draft. Changes since A:" in open_row(person, "revisions")
     assert "Saved: " not in person.words(person.window), "they are those of revision A"
     offer = with_changes_since_revision(person.session.make_offer(), person.session.project)
     expected = offer.change_summary
@@ -268,8 +269,8 @@ def test_blockers_are_listed_and_disable_sending(person: Person) -> None:
     person.choose("offer.mode", "Binding offer")
     person.wait()
     text = person.words(person.window)
-    assert "Still to do:" in text
-    assert "the price is an example" in text
+    assert "rows need an answer." in text
+    assert "the price is an example" in open_row(person, "prices")
     assert not person.found(QPushButton, "main-action").isEnabled()
 
 
@@ -355,21 +356,20 @@ def test_yearly_costs_match_the_documents(person: Person) -> None:
     assert "EUR in 3 years." in person.words(), "the seller still sees the comparison"
 
 
-def test_a_complete_offer_shows_few_fields_and_names_what_is_folded(person: Person) -> None:
+def test_a_complete_offer_shows_values_instead_of_fields(person: Person) -> None:
     person.session.open(change_terms(person.session.project, valid_days=10), None)
     card = open_documents(person).card
     shown = {field.path for field in card.findChildren(FormField) if field.isVisible()}
-    customer = {"customer.name", "customer.contact", "customer.address", "customer.country"}
-    assert shown == {"offer.mode", "offer.warranty", *customer}
-    assert "valid 10 days" in person.words()
+    assert shown == {"offer.mode"}
+    assert "Valid for 10 days" in person.words()
 
 
-def test_the_footer_leads_to_a_missing_company_name(person: Person) -> None:
+def test_a_missing_company_name_blocks_until_the_branding_has_it(person: Person) -> None:
     person.session.open(change_terms(person.session.project, vendor=""), None)
     footer = open_documents(person).footer
     assert open_actions(person) == ["Enter your company"]
     assert not footer.main_button.isEnabled()
-    enter_company(person, footer.links[0], "Example Ltd")
+    enter_company(person, person.found(QPushButton, "seller-branding"), "Example Ltd")
     assert person.session.make_offer().vendor == "Example Ltd"
     assert open_actions(person) == []
     assert open_documents(person).footer.main_button.isEnabled()

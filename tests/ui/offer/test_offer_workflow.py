@@ -35,7 +35,7 @@ def click_button(person: Person, name: str) -> None:
 def test_a_remedy_is_offered_as_an_option_or_applied_in_one_click(person: Person) -> None:
     session = person.session
     open_documents(person)
-    click_button(person, "offer-advice")
+    click_button(person, "row-advice")
     total = session.offer_total()
     assert "Include" not in person.words()
     click_button(person, "option-offsite")
@@ -57,7 +57,7 @@ def test_a_remedy_is_offered_as_an_option_or_applied_in_one_click(person: Person
 def test_a_tick_waits_for_its_price_and_keeps_the_edit_before_it(person: Person) -> None:
     session = person.session
     open_documents(person)
-    click_button(person, "offer-advice")
+    click_button(person, "row-advice")
     tick = person.found(QCheckBox, "option-offsite")
     session.apply_change(with_answer(session.project, "customer.name", "Sample Works"), Text("Customer"))
     assert tick.accessibleName().endswith("…")
@@ -78,10 +78,10 @@ def test_a_warranty_that_changes_the_total_shows_the_amount(open_window, monkeyp
     person.wait()
     open_documents(person)
     wait_for_remedies(person)
-    assert "This warranty" not in person.words()
+    assert "changes the total" not in person.words()
     person.fill("offer.warranty", "5 years, 4 hours on site")
     wait_for_remedies(person)
-    assert "This warranty changes the total by +900.00" in person.words()
+    assert "changes the total by +900.00" in person.words()
 
 
 def test_the_warnings_on_sizing_as_used_stay_in_the_offer_but_not_in_advice() -> None:
@@ -97,7 +97,7 @@ def test_a_fix_has_the_title_of_its_price_and_can_be_included_after_sending(pers
     person.go(StepId.OFFER)
     person.wait()
     open_documents(person)
-    click_button(person, "offer-advice")
+    click_button(person, "row-advice")
     assert "4 nodes instead of 3" in person.words()
 
     session.apply_change(deal.plus("memory_per_node").project, Text("Memory"))
@@ -114,7 +114,7 @@ def test_a_fix_has_the_title_of_its_price_and_can_be_included_after_sending(pers
 def test_a_reason_dismisses_a_warning_until_it_is_undone(person: Person) -> None:
     person.session.apply_change(with_answer(person.session.project, "backup.wanted", False), Text("Backup"))
     open_documents(person)
-    click_button(person, "offer-advice")
+    click_button(person, "row-advice")
     (key,) = [finding.key for finding in person.session.make_offer().findings if finding.level == "warning"]
     click_button(person, "aside-recovery.backup_interval_minutes")
     path = next(field_path for field_path in person.paths() if field_path.startswith(f"offer.set_aside.{key}"))

@@ -15,7 +15,7 @@ from tests.support.prices.generated_rows import Row, generate_rows, write_rows
 from tests.support.prices.generated_rows import part_number as generated_number
 from tests.support.prices.makers import mixed_rows, write_list
 from tests.support.prices.partner_files import OWN_PARTS, SLOTS, partner_project, write_own_parts, write_whole_quote
-from tests.support.ui.at_offer import open_actions, open_documents
+from tests.support.ui.at_offer import open_actions, open_documents, open_row
 from tests.support.ui.fakes import Answers
 from tests.support.ui.offer_page import items_tab, show_offer_page
 from tests.support.ui.prices_tool import choose_by_data, open_prices_tool, report_rows, show_all_rows
@@ -31,6 +31,7 @@ from wizard.persistence.projects import read_project
 from wizard.ui.files.dialogs import UnsavedChoice
 from wizard.ui.state.step_status import first_blocked_step
 from wizard.ui.text.parsers import MoneyCodec
+from wizard.ui.widgets.collapsible import closed_sections_around
 
 pytestmark = pytest.mark.slow
 EXAMPLE = change_terms(read_project(Path("tests/data/deals/vmware-replacement.json")), vendor="Haus & Co")
@@ -108,8 +109,10 @@ def complete_and_send(user):
         user.inputs += 2
         person.fill("offer.warranty", "3 years, next business day")
         user.wait()
-    for name in ("confirm-prices", "decline-cheaper-parts"):
-        if any(button.isVisible() for button in person.window.findChildren(QPushButton, name)):
+    for name in ("decline-cheaper-parts", "confirm-cables", "confirm-accessories", "confirm-subscriptions"):
+        buttons = person.window.findChildren(QPushButton, name)
+        if any(closed_sections_around(button) is not None for button in buttons):
+            user.inputs += not any(button.isVisible() for button in buttons)  # Its form is opened first.
             user.click(name)
     assert open_actions(person) == [], person.words()
     user.click("main-action", dialog_inputs=1)
@@ -185,8 +188,8 @@ def test_a_cheaper_design_is_named_before_sending_and_can_be_taken(person, tmp_p
     person.click(tool.close_button)
     show_offer_page(person, with_answer(partner_project(), "preferences.only_own_parts", True))
     total = person.session.offer_total()
-    saving = open_documents(person).card.prices.gap_notice.gap.saving_net
-    assert f"lacks parts that would save about {round(saving):,} EUR" in person.words()
+    saving = open_documents(person).card.prices.gap_check.gap.saving_net
+    assert f"lacks parts that would save about {round(saving):,} EUR" in open_row(person, "prices")
     assert not person.found(QPushButton, "main-action").isEnabled()
     CountingUser(person).click("use-cheaper-parts")
     assert person.session.offer_total() == total - saving
@@ -197,9 +200,9 @@ def test_a_binding_offer_is_sent_in_at_most_25_inputs(person, tmp_path):
 
 
 @pytest.mark.parametrize(("currency", "rate"), [("EUR", None), ("USD", "1.17")])
-def test_a_list_of_three_makers_is_sent_in_22_inputs_and_six_for_a_rate(person, tmp_path, currency, rate):
+def test_a_list_of_three_makers_is_sent_in_24_inputs_and_six_for_a_rate(person, tmp_path, currency, rate):
     inputs = send_binding_offer(person, write_list(tmp_path / "list.csv", mixed_rows(), currency), rate)
-    assert inputs <= 22 + 6 * bool(rate)
+    assert inputs <= 24 + 6 * bool(rate)
     assert person.session.project.revisions[0].currency == currency
     subscription = next(line for line in person.session.make_offer().lines if "pve-standard" in line.part)
     sockets = int(subscription.part[-1])

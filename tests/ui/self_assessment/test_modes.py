@@ -64,7 +64,7 @@ def test_a_plain_answer_appears_in_the_expert_field(open_window: OpenWindow) -> 
     person.wait()
     choose_answer(person, "growth", "I don’t know")
     person.click(person.found(QPushButton, "staff-medium"))
-    assert person.window.actions_["undo"].toolTip() == "Undo: Go by your staff (Ctrl+Z)"
+    assert person.window.actions_["undo"].toolTip() == "Undo: Number of staff (Ctrl+Z)"
     person.press("Ctrl+M")
     person.qtbot.waitUntil(lambda: not person.session.plain)
     person.wait()

@@ -19,7 +19,7 @@ def test_popup_cuts_no_entry(open_window: Callable[..., Person], step: StepId) -
     person.go(step)
     if step is StepId.OFFER:
         person.open_document()
-        person.click(person.found(QPushButton, "more-files"))
+        person.click(person.found(QPushButton, "row-files"))
     if step is StepId.AVAILABILITY:
         person.click(person.found(QPushButton, "more-answers"))
     combos = [combo for combo in person.window.findChildren(ComboBox) if combo.isVisible() and combo.count()]

@@ -160,6 +160,8 @@ def _copy_rule_gaps(rule: CopyRule, context: Context) -> Iterator[Finding]:
             n=len(rule.media),
             wanted=rule.media_wanted,
         )
+        if rule.media == ("disk",):
+            text = Text("All backups are on disk. We recommend a second medium, such as tape.")
         yield context.advice("limit", "backup.media_kinds", text)
     if rule.offsite < rule.offsite_wanted:
         key = "backup.offsite_copies/too-few"

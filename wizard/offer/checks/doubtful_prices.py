@@ -111,10 +111,16 @@ def _open_ended_costs(offer: Offer) -> Iterator[_OpenEndedCost]:
             yield _OpenEndedCost(line, entry)
 
 
-def confirm_doubtful_prices(project: Project, offer: Offer, on: date) -> Project:
-    """State that the day rate and the old costs of an internal offer hold on this day. No amount changes."""
-    if example_rate_lines(offer) and (rate := proposed_day_rate(project)) is not None:
-        project = with_day_rate(project, rate, is_own=True)
+def confirm_day_rate(project: Project, offer: Offer) -> Project:
+    """Make the example day rate of an internal offer the seller's own. No amount changes."""
+    rate = proposed_day_rate(project)
+    if rate is None or not example_rate_lines(offer):
+        return project
+    return with_day_rate(project, rate, is_own=True)
+
+
+def confirm_old_costs(project: Project, offer: Offer, on: date) -> Project:
+    """State that the old costs of an internal offer hold on this day. No amount changes."""
     old_costs = [cost for cost in _open_ended_costs(offer) if cost.is_old(on)]
     for cost in old_costs:
         if not isinstance(cost.terms, ServerPrice):

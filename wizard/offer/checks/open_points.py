@@ -20,29 +20,40 @@ from wizard.offer.items.subscription_list import UPDATE_PROXMOX_PRICES
 
 PointSubject = Literal[
     "customer",
-    "texts",
-    "seller",
-    "terms",
-    "warranty",
-    "prices",
     "tax",
+    "seller",
+    "prices",
+    "accessories",
+    "subscriptions",
+    "warranty",
+    "terms",
     "design",
     "inputs",
     "tender",
     "upgrades",
+    "day-rate",
+    "texts",
     "files",
 ]
-"""In the order of the rows."""
+"""In the order of the rows. Some share a row."""
 Question = Literal["prices", "link", "servers", "own-parts"]
 """What the seller can settle by saying that the offer is right as it is."""
 CHECK_PRICES: Final = Text("Check the prices")
+COMPLETE_ITEMS: Final = Text("Complete the items")
+_CONFIRMATIONS: Final[dict[PointSubject, Text]] = {
+    "prices": Text("Confirm the prices"),
+    "accessories": Text("Confirm what the prices include"),
+    "subscriptions": Text("Confirm the list prices"),
+    "day-rate": Text("Confirm the day rate"),
+}
 _ACTIONS: Final[dict[RemarkSubject, tuple[PointSubject, Text]]] = {
     "design": ("design", Text("Fix the design")),
     "seller": ("seller", Text("Enter your company")),
     "texts": ("texts", Text("Check your introduction")),
     "terms": ("terms", Text("Check the terms")),
     "warranty": ("warranty", Text("Enter the warranty")),
-    "prices": ("prices", Text("Complete the items")),
+    "prices": ("prices", COMPLETE_ITEMS),
+    "subscriptions": ("subscriptions", COMPLETE_ITEMS),
     "tax": ("tax", Text("Choose the tax")),
     "upgrades": ("upgrades", Text("Reprice an option")),
     "other": ("inputs", Text("Check the requirements")),
@@ -89,8 +100,7 @@ def open_points(offer: Offer) -> Iterator[OpenPoint]:
         yield OpenPoint("terms", Text("Enter the binding date"), (reason,))
     blockers = [remark for remark in offer.remarks if remark.level == "blocker"]
     for subject, (row, action) in _ACTIONS.items():
-        remarks = [remark for remark in blockers if remark.subject == subject and not remark.asks_confirmation]
-        if remarks:
+        if remarks := blockers_about(subject, offer):
             worded = (remark for remark in remarks if remark.kind not in _SHOWN_AS_FIELD)
             yield OpenPoint(row, action, group_remarks_by_reason(worded))
     if (misfit := unconfirmed_servers(offer)) is not None:
@@ -102,11 +112,33 @@ def open_points(offer: Offer) -> Iterator[OpenPoint]:
     if any(map(is_cost_blocker, blockers)):
         yield OpenPoint("prices", CHECK_PRICES)
     if ended := tuple(remark.text for remark in offer.remarks if remark.kind == "ended-list-price"):
-        yield OpenPoint("prices", UPDATE_PROXMOX_PRICES, ended)
+        yield OpenPoint("subscriptions", UPDATE_PROXMOX_PRICES, ended)
     doubts = [remark for remark in offer.remarks if remark.kind in ("doubtful-price", "moved-list-price")]
-    if unconfirmed := [remark for remark in (*blockers, *doubts) if remark.asks_confirmation]:
-        texts = group_remarks_by_reason(unconfirmed)
-        yield OpenPoint("prices", Text("Confirm the prices"), question="prices", remarks=texts)
+    unconfirmed = [remark for remark in (*blockers, *doubts) if remark.asks_confirmation]
+    for row, action in _CONFIRMATIONS.items():
+        if texts := group_remarks_by_reason(remark for remark in unconfirmed if _confirming_row(remark) == row):
+            yield OpenPoint(row, action, question="prices", remarks=texts)
+
+
+def blockers_about(subject: RemarkSubject, offer: Offer) -> list[Remark]:
+    """Return the blockers that no confirmation settles. A subscription's price counts among the subscriptions."""
+    subscriptions = {line.key for line in offer.lines if line.group == "subscriptions"}
+    found = []
+    for remark in offer.remarks:
+        if remark.level != "blocker" or remark.asks_confirmation or remark.kind == "ended-list-price":
+            continue
+        is_subscription_price = remark.subject == "prices" and remark.key in subscriptions
+        if subject == ("subscriptions" if is_subscription_price else remark.subject):
+            found.append(remark)
+    return found
+
+
+def _confirming_row(remark: Remark) -> PointSubject:
+    if remark.kind in ("unconfirmed-scope", "unconfirmed-estimate"):
+        return "accessories"
+    if remark.kind == "unconfirmed-list-price":
+        return "subscriptions"
+    return "day-rate" if remark.subject == "day-rate" else "prices"
 
 
 def unconfirmed_servers(offer: Offer) -> Finding | None:

@@ -20,9 +20,7 @@ _PARTS_CACHE = EqualityCache[tuple[Configuration], dict[str, Part]](maxsize=1)
 """Each position of an offer asks for the same parts."""
 EXPECTED_TERMS = {"address": Text("your address"), "payment": Text("payment terms"), "delivery": Text("delivery time")}
 """What a customer expects in a binding offer, by field."""
-_UNCONFIRMED_LIST_PRICES = Text(
-    "Confirm that you sell subscriptions and cables at list price, or enter your own prices."
-)
+_UNCONFIRMED_LIST_PRICES = Text("Confirm that you sell the subscriptions at list price, or enter your own prices.")
 _WARRANTY_MISSING = Text("{item}: the warranty and its response time are missing.")
 _GENERIC_PRODUCT = Text(
     "{item}: this is a generic product class. Enter the actual product and its part number in this part’s own row."
@@ -117,10 +115,10 @@ def _confirmation_request(level: RemarkLevel, line: OfferLine) -> Remark:
     if things:
         text = _UNCONFIRMED_SCOPE.filled(things=join_texts(things), item=row_name(line))
         return Remark(level, text, line.key, asks_confirmation=True, kind="unconfirmed-scope")
-    text = _UNCONFIRMED_LIST_PRICES
     if line.is_estimate:
         text = Text("Keep the estimate for accessories and warranty, or confirm that your prices include them.")
-    return Remark(level, text, line.key, asks_confirmation=True)
+        return Remark(level, text, line.key, asks_confirmation=True, kind="unconfirmed-estimate")
+    return Remark(level, _UNCONFIRMED_LIST_PRICES, line.key, asks_confirmation=True, kind="unconfirmed-list-price")
 
 
 def check_seller_terms(offer: Offer) -> Iterator[Remark]:

@@ -178,8 +178,11 @@ def _check_bid_validity(terms: OfferTerms, validity: OfferValidity) -> Iterator[
     if terms.binding_until is not None and validity.first_expiring is not None and is_shortened:
         line = validity.first_expiring.line
         text = Text(
-            "{item}: the price expires before the bid validity period ends, and no reason is given.",
-            item=price_row_name(line),
+            "Your price for “{part}” expires on {day:date}, but the bid is binding until {until:date}. Say why you "
+            "accept that risk.",
+            part=price_row_name(line),
+            day=validity.until,
+            until=validity.requested,
         )
         yield Remark("blocker", text, line.key, subject="terms")
     if terms.binding_until is None:

@@ -1,11 +1,12 @@
-"""The one confirmation that a binding offer needs: what its prices include, and that list prices apply."""
+"""The confirmations that a binding offer needs: what its prices include, and that prices it did not set apply."""
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from datetime import date
 from decimal import Decimal
-from typing import NamedTuple
+from typing import Literal, NamedTuple, get_args
 
 from wizard.model.inputs.project import Project
 from wizard.model.results.bill import ESTIMATE_PREFIX
@@ -14,7 +15,7 @@ from wizard.model.sales.offer import Offer, OfferLine
 from wizard.model.sales.priced_servers import find_builds
 from wizard.model.values.money import ZERO
 from wizard.model.values.text import Text
-from wizard.offer.checks.doubtful_prices import confirm_doubtful_prices
+from wizard.offer.checks.doubtful_prices import confirm_day_rate, confirm_old_costs
 from wizard.offer.checks.order_checks import is_confirmable, needs_confirmation
 from wizard.offer.checks.send_checks import group_remarks_by_reason
 from wizard.offer.design_total import offered_total
@@ -22,9 +23,12 @@ from wizard.offer.editing.grid import all_rows, grid_rows
 from wizard.offer.items.list_prices import confirm_list_prices, use_list_prices
 from wizard.offer.items.position_edits import change_edit, change_position, enter_value, position_terms
 
+PriceTopic = Literal["costs", "cables", "accessories", "subscriptions", "day-rate"]
+"""Each has a question of its own, whose answer settles no other."""
+
 
 class PriceAnswer(NamedTuple):
-    """An answer that settles the whole confirmation."""
+    """An answer to a question on prices."""
 
     title: Text
     keeps_estimates: bool = False
@@ -33,15 +37,13 @@ class PriceAnswer(NamedTuple):
 
 
 class PriceQuestion(NamedTuple):
-    """What the vendor has yet to confirm."""
+    """Something that the seller has yet to confirm."""
 
+    topic: PriceTopic
     text: Text
-    explanations: tuple[Text, ...]
     details: tuple[Text, ...]
-    """The items concerned."""
-    answers: tuple[PriceAnswer, ...]
-    doubts: tuple[Text, ...] = ()
-    """The prices that may no longer hold, or were never the seller's. Every answer confirms them too."""
+    """The items and amounts concerned."""
+    answers: tuple[PriceAnswer, ...] = (PriceAnswer(Text("Yes")),)
 
 
 class MovedPricesQuestion(NamedTuple):
@@ -66,38 +68,46 @@ def moved_prices_question(offer: Offer) -> MovedPricesQuestion | None:
     return MovedPricesQuestion(items, title.filled(amount=abs(difference), currency=offer.currency), difference)
 
 
-def price_question(offer: Offer) -> PriceQuestion | None:
-    """Return the question on an internal offer's prices, if it is open."""
+def price_questions(offer: Offer) -> dict[PriceTopic, PriceQuestion]:
+    """Return the open questions on an internal offer's prices."""
     if not offer.draft or offer.mode == "indication":
-        return None
+        return {}
+    return {question.topic: question for question in _find_questions(offer)}
+
+
+def _find_questions(offer: Offer) -> Iterator[PriceQuestion]:
+    doubts = [remark for remark in offer.remarks if remark.kind == "doubtful-price"]
+    if costs := group_remarks_by_reason(remark for remark in doubts if remark.subject != "day-rate"):
+        yield PriceQuestion("costs", Text("Do your supplier’s older prices still hold?"), costs)
     lines = [line for line in offer.lines if needs_confirmation(line, offer)]
-    doubts = group_remarks_by_reason(remark for remark in offer.remarks if remark.kind == "doubtful-price")
-    if not lines and not doubts:
-        return None
-    if _has_unconfirmed_estimate(offer):  # What a price includes is asked once the server has one.
-        return None
     listed = [line for line in lines if is_confirmable(line, offer)]
-    confirm = (PriceAnswer(Text("Confirm")),)
-    if not lines:
-        return PriceQuestion(Text("These prices need your confirmation."), (), (), confirm, doubts)
-    if listed == lines and not doubts:
-        statement = Text("{prices:title} need your confirmation.", prices=_name_list_prices(listed))
-        return PriceQuestion(statement, (), (), confirm)
-    if listed == lines:
-        also = Text("You also confirm {prices}.", prices=_name_list_prices(listed))
-        return PriceQuestion(Text("These prices need your confirmation."), (also,), (), confirm, doubts)
+    if cables := _describe_amounts([line for line in listed if line.group != "subscriptions"]):
+        yield PriceQuestion("cables", Text("Do you sell the cables at our example prices?"), cables)
+    # What a price includes is asked once the server has one.
+    if listed != lines and not _has_unconfirmed_estimate(offer):
+        yield _accessories_question(offer)
+    if subscriptions := _describe_amounts([line for line in listed if line.group == "subscriptions"]):
+        yield PriceQuestion("subscriptions", Text("Do you sell at Proxmox’s list prices?"), subscriptions)
+    if rates := tuple(remark.text for remark in doubts if remark.subject == "day-rate"):
+        yield PriceQuestion("day-rate", Text("Do you work at our example day rate?"), rates)
+
+
+def _accessories_question(offer: Offer) -> PriceQuestion:
+    text = Text("Do your prices include accessories and warranty?")
     estimates = _estimates(offer)
-    explanations = [_describe_estimates(estimates, offer)] if estimates else []
-    if listed:
-        explanations.append(Text("You also confirm {prices}.", prices=_name_list_prices(listed)))
-    if doubts:
-        explanations.append(Text("Check these amounts before you answer:"))
-    if not estimates:
-        statement = Text("Your prices include accessories and warranty.")
-        return PriceQuestion(statement, tuple(explanations), tuple(_details(estimates, offer)), confirm, doubts)
-    question = Text("Do your prices include accessories and warranty?")
     details = tuple(_details(estimates, offer))
-    return PriceQuestion(question, tuple(explanations), details, _both_answers(estimates, offer), doubts)
+    if not estimates:
+        return PriceQuestion("accessories", text, details)
+    return PriceQuestion("accessories", text, details, _both_answers(estimates, offer))
+
+
+def _describe_amounts(lines: Sequence[OfferLine]) -> tuple[Text, ...]:
+    """Return each article once, with its quantity at all sites."""
+    quantities = defaultdict[tuple[Text, Decimal], Decimal](Decimal)
+    for line in lines:
+        quantities[line.text, line.unit_net] += line.quantity
+    text = Text("{item}: {n:number} × {price:money}")
+    return tuple(text.filled(item=item, n=quantity, price=price) for (item, price), quantity in quantities.items())
 
 
 def _has_unconfirmed_estimate(offer: Offer) -> bool:
@@ -110,15 +120,6 @@ def _estimates(offer: Offer) -> list[OfferLine]:
     return [line for line in offer.lines if line.is_estimate and needs_confirmation(line, offer)]
 
 
-def _name_list_prices(lines: Sequence[OfferLine]) -> Text:
-    groups = {line.group for line in lines}
-    if groups == {"subscriptions"}:
-        return Text("the subscriptions’ list prices")
-    if "subscriptions" in groups:
-        return Text("the subscriptions’ list prices and the cables’ example prices")
-    return Text("the cables’ example prices")
-
-
 def _describe_estimates(estimates: Sequence[OfferLine], offer: Offer) -> Text:
     estimated = int(sum(line.quantity for line in estimates))
     servers = sum(build.lines[build.key].quantity for build in find_builds(offer.sized.bill, offer.project.offer))
@@ -129,12 +130,12 @@ def _describe_estimates(estimates: Sequence[OfferLine], offer: Offer) -> Text:
 
 
 def _details(estimates: Sequence[OfferLine], offer: Offer) -> Iterator[Text]:
+    if estimates:
+        yield _describe_estimates(estimates, offer)
+        yield from _describe_amounts(estimates)
+        yield Text("If you answer no, the estimate stays until a quote or a price for the whole server replaces it.")
     if offer.particulars.warranty:
         yield Text("{label}: {text}", label=Text("Warranty"), text=offer.particulars.warranty)
-    for line in estimates:
-        yield Text("{item}: {n:number} × {price:money}", item=line.text, n=line.quantity, price=line.unit_net)
-    if estimates:
-        yield Text("A quote or a price for the whole server replaces a kept estimate.")
     yield from group_remarks_by_reason(remark for remark in offer.remarks if remark.kind == "unconfirmed-scope")
 
 
@@ -143,18 +144,31 @@ def _both_answers(estimates: Sequence[OfferLine], offer: Offer) -> tuple[PriceAn
     for line in estimates:
         free = enter_value(free, line, "unit_net", ZERO, offer.date)
     difference = offered_total(free, offer.date, offer.sized) - offer.total_net
-    included = Text("All included · −{amount:money} {currency}", amount=-difference, currency=offer.currency)
-    return PriceAnswer(Text("Keep the estimate"), keeps_estimates=True), PriceAnswer(
-        included, difference_net=difference
-    )
+    included = Text("Yes, −{amount:money} {currency}", amount=-difference, currency=offer.currency)
+    return PriceAnswer(Text("No"), keeps_estimates=True), PriceAnswer(included, difference_net=difference)
 
 
-def confirm_prices(project: Project, offer: Offer, on: date, *, keeps_estimates: bool = False) -> Project:
-    """State that each device's price includes what no item covers, and that the list prices apply.
+def confirm_prices(
+    project: Project, offer: Offer, on: date, topic: PriceTopic | None = None, *, keeps_estimates: bool = False
+) -> Project:
+    """Answer the open question on a topic, or else all open questions.
 
-    With ``keeps_estimates``, the estimates for accessories and warranty become prices too. Otherwise they leave.
+    With ``keeps_estimates``, the estimates for accessories and warranty become prices. Otherwise they leave.
     """
-    project = confirm_doubtful_prices(project, offer, on)
+    topics = get_args(PriceTopic) if topic is None else (topic,)
+    if "day-rate" in topics:
+        project = confirm_day_rate(project, offer)
+    if "costs" in topics:
+        project = confirm_old_costs(project, offer, on)
+    if "accessories" in topics and not _has_unconfirmed_estimate(offer):
+        project = _confirm_accessories(project, offer, on, keeps_estimates=keeps_estimates)
+    listed = [line for line in offer.lines if is_confirmable(line, offer) and not line.own]
+    asked = [line for line in listed if ("subscriptions" if line.group == "subscriptions" else "cables") in topics]
+    return confirm_list_prices(project, offer, asked, on)
+
+
+def _confirm_accessories(project: Project, offer: Offer, on: date, *, keeps_estimates: bool) -> Project:
+    """State that each device's price includes what no item covers."""
     kept = _estimates(offer) if keeps_estimates else []
     # The chassis of these servers must not be said to include what their estimate, now an item, supplies.
     completed = {line.key.replace(ESTIMATE_PREFIX, "", 1) for line in kept}
@@ -178,5 +192,4 @@ def confirm_prices(project: Project, offer: Offer, on: date, *, keeps_estimates:
     for row in all_rows(grid_rows(offer)):
         if row.price and row.line in kept:  # No catalogue has this amount, so the item needs its own.
             project = enter_value(project, row.line, "unit_net", row.price, on)
-    listed = [line for line in offer.lines if is_confirmable(line, offer) and not line.own]
-    return confirm_list_prices(project, offer, listed, on)
+    return project

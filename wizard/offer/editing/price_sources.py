@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from wizard.model.labels.names import join_with_and
+from wizard.model.results.bill import ESTIMATE_PREFIX
 from wizard.model.sales.offer import Offer
+from wizard.model.values.money import ZERO
 from wizard.model.values.text import Text
 from wizard.offer.editing.grid import GridRow, grid_rows
 from wizard.offer.items.subscription_list import bundled_subscription_prices
-from wizard.offer.scope.services import example_rate_lines
 
 
 def count_example_prices(rows: Sequence[GridRow], *, has_example_rate: bool) -> int:
@@ -18,20 +18,41 @@ def count_example_prices(rows: Sequence[GridRow], *, has_example_rate: bool) -> 
     return count + 1 if has_example_rate else count
 
 
-def describe_other_prices(offer: Offer) -> Text | None:
-    """Say which prices of an internal offer are not the seller's; None if there is nothing left to enter."""
-    rows = grid_rows(offer)
+def describe_hardware_prices(offer: Offer) -> Text | None:
+    """Say which hardware of an internal offer has example prices; None if all prices are the seller's."""
     examples = offer.example_items
-    count = count_example_prices(rows, has_example_rate=bool(example_rate_lines(offer)))
-    if count and examples.hardware and not examples.is_mixed:
-        return Text("{n:example price|example prices}, not confirmed by a supplier", n=count)
-    others = []
-    if count:
-        others.append(Text("example prices in {n:row|rows}", n=count))
-    elif examples.hardware:  # A server's cables and options do not mark its row.
-        others.append(Text("example prices for accessories"))
-    if any(price.valid_until < offer.valid_until for price in bundled_subscription_prices(offer)):
-        others.append(Text("the bundled Proxmox prices"))
-    if not others:
+    if examples.month is None:
         return None
-    return Text("Yours, plus {others}", others=join_with_and(others))
+    if not examples.is_mixed:
+        return Text("Example prices from {day:month}", day=examples.month)
+    if count := count_example_prices(grid_rows(offer), has_example_rate=False):
+        text = Text("Yours, except for {n:item|items} at example prices from {day:month}")
+        return text.filled(n=count, day=examples.month)
+    # A server's cables and options do not mark its row.
+    return Text("Yours, except for accessories at example prices from {day:month}", day=examples.month)
+
+
+def describe_accessories(offer: Offer) -> Text:
+    """Say what an internal offer charges for its servers' accessories and warranty."""
+    lines = [line for line in offer.lines if line.counted and line.quantity]
+    if not any(line.article.machine for line in lines):
+        return Text("The offer has no new devices")
+    estimates = [line for line in lines if ESTIMATE_PREFIX in line.key and not line.in_server_price]
+    amount = sum((line.net for line in estimates), ZERO)
+    if amount and not offer.at_cost:  # Without a selling price, an amount could be a cost.
+        return Text("Estimated at {amount:money} {currency}", amount=amount, currency=offer.currency)
+    if amount:
+        return Text("Estimated")
+    if any(line.article.lacks or line.needs_warranty for line in lines):
+        return Text("No estimate is added")
+    return Text("Included in the prices")
+
+
+def describe_subscription_prices(offer: Offer) -> Text | None:
+    """Say that an internal offer has no subscriptions, or bundled prices; None if all prices are the seller's."""
+    if not any(line.group == "subscriptions" for line in offer.lines):
+        return Text("The offer has no subscriptions")
+    last_day = min((price.valid_until for price in bundled_subscription_prices(offer)), default=None)
+    if last_day is None:
+        return None
+    return Text("List prices, valid until {day:date}", day=last_day)

@@ -50,11 +50,18 @@ def bundled_subscription_prices(offer: Offer) -> list[Price]:
     return [listed.price for listed in bundled_subscription_lines(offer)]
 
 
+def end_of_subscription_prices(offer: Offer) -> date | None:
+    """Return the last day of an ended list, ours or the seller's, from which an internal offer takes subscriptions."""
+    days = [price.valid_until for price in bundled_subscription_prices(offer) if price.valid_until < offer.date]
+    for line in offer.expired_lines:
+        if line.group == "subscriptions" and not (line.own or line.price_entered) and line.price_valid_until:
+            days.append(line.price_valid_until)
+    return min(days, default=None)
+
+
 def has_ended_subscriptions(offer: Offer) -> bool:
-    """Return whether an internal offer takes subscriptions from an ended list: ours, or the seller's."""
-    if any(price.valid_until < offer.date for price in bundled_subscription_prices(offer)):
-        return True
-    return any(line.group == "subscriptions" and not (line.own or line.price_entered) for line in offer.expired_lines)
+    """Return whether there is such a list."""
+    return end_of_subscription_prices(offer) is not None
 
 
 def _describe_end(prices: Iterable[Price], on: date, needed_until: date) -> Text | None:

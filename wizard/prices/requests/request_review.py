@@ -246,7 +246,7 @@ def _describe_missing_price(block: MatchedBlock, item: MatchedItem) -> Text:
     elif item.per_server and block.cost is not None:
         effect = Text("The price of an identical server applies.")
     elif item.row.cost is not None:
-        effect = Text("Your cost so far stays.")
+        effect = Text("Your previous cost stays.")
     elif item.row.needs_price and item.row.price:
         effect = Text("The example price stays.")
     else:

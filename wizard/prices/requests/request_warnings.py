@@ -100,9 +100,9 @@ def _check_amount(price: Decimal | None, so_far: Decimal | None) -> Iterator[Tex
     if not price or not so_far:
         return
     if price > 2 * so_far:
-        yield Text("This is more than twice the amount so far. Check whether the price is for one server.")
+        yield Text("This is more than twice the previous amount. Check whether the price is for one server.")
     elif 2 * price < so_far:
-        yield Text("This is less than half the amount so far. Check whether the price includes all parts.")
+        yield Text("This is less than half the previous amount. Check whether the price includes all parts.")
 
 
 def _check_quantity(block: MatchedBlock, item: MatchedItem, name: str) -> Iterator[Text]:
@@ -125,5 +125,5 @@ def _check_price(block: MatchedBlock, item: MatchedItem, name: str) -> Iterator[
     if item.cost != item.price:
         yield Text("{item}: the highest of its prices, {price:money}, applies.", item=name, price=item.cost)
     if item.row.line.group == "subscriptions" and item.row.price and item.cost >= item.row.price:
-        text = Text("{item}: the cost is at or above your selling price so far of {price:money}.")
+        text = Text("{item}: the cost is at or above your current selling price of {price:money}.")
         yield text.filled(item=name, price=item.row.price)

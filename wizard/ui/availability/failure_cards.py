@@ -90,7 +90,7 @@ class FailureCards(QFrame):
                 card.setVisible(change is not None or level == current)
             card.show_design(change)
             if level == current:
-                card.show_price(tr("assumed") if is_assumed else tr("chosen"))
+                card.show_price(tr("default") if is_assumed else tr("chosen"))
             else:
                 card.show_price(self._format_price(change) if has_result else "")
             if not has_result:

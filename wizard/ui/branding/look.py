@@ -193,7 +193,7 @@ class AppearanceCard(Card):
         self.letterhead.textChanged.connect(self._on_letterhead)
         self.letterhead.editing_finished.connect(self._editor.end_edit)
         self.letterhead_field = LabelledControl(
-            tr("Register and bank"), self.letterhead, tr("Up to six lines in the footer of the first page.")
+            tr("Company and bank details"), self.letterhead, tr("Up to six lines in the footer of the first page.")
         )
         for field in (
             self.company_field,
@@ -253,7 +253,7 @@ class AppearanceCard(Card):
         self._editor.set_field("address", self.address.toPlainText(), ADDRESS_LABEL)
 
     def _on_letterhead(self) -> None:
-        name = Text("Register and bank")
+        name = Text("Company and bank details")
         lines = self.letterhead.text_lines()
         message = ""
         if len(lines) > _MAX_LINES:

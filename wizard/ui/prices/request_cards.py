@@ -115,7 +115,7 @@ class OfferCard(SideCard):
         show_text(self._notes, tr("Enter a margin to see the new total."))
 
     def _show_sums(self, change: str, total: str, *further: TotalLine) -> None:
-        so_far = TotalLine("so-far", tr("Total so far"), current_language().money(self._total_so_far))
+        so_far = TotalLine("so-far", tr("Previous total"), current_language().money(self._total_so_far))
         self._change.show_totals([so_far, TotalLine("change", tr("Difference"), change)])
         self._total.show_totals([TotalLine("total", tr("New total"), total, emphasised=True), *further])
 

@@ -91,7 +91,7 @@ def _create_amounts(row: ReviewRow, amount_role: str) -> list[QLabel]:
         so_far.setToolTip(tr("Example price"))
     unit = create_label("–" if row.unit_net is None else money(row.unit_net))
     amount = create_label("–" if row.amount is None else money(row.amount), amount_role)
-    for label, title in ((so_far, tr("So far")), (unit, tr("Net unit price")), (amount, tr("Amount"))):
+    for label, title in ((so_far, tr("Previous price")), (unit, tr("Net unit price")), (amount, tr("Amount"))):
         label.setAccessibleName(f"{title}: {label.text()}")
     if row.items and row.so_far is None and row.unit_net is None:
         return [amount]  # A heading has no unit price, so its text may use those columns.
@@ -233,7 +233,7 @@ class RequestTable(Card):
         return role
 
     def _create_titles(self) -> QWidget:
-        so_far = tr("So far") if self._review.shows_example_prices else tr("Your cost so far")
+        so_far = tr("So far") if self._review.shows_example_prices else tr("Previous cost")
         amounts = [create_label(title, "caption") for title in (so_far, tr("Net unit price"), tr("Amount"))]
         line = _create_line(create_label(tr("Block"), "caption"), create_label(tr("Quoted"), "caption"), amounts)
         line.setContentsMargins(0, 6, SCROLL_BAR_WIDTH, 2)

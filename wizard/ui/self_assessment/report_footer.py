@@ -27,7 +27,7 @@ class ReportFooter(QWidget):
         row.setSpacing(8)
         self._fields = []
         for path, name in (("customer.name", Text("Company")), ("customer.contact", Text("Contact"))):
-            field = LineField(session, path, name, TextCodec(), placeholder=tr("may stay empty")).without_label()
+            field = LineField(session, path, name, TextCodec(), placeholder=tr("optional")).without_label()
             self._fields.append(field)
             row.addWidget(create_label(localise(name), "caption"))
             row.addWidget(field, 3)

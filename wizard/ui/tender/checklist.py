@@ -7,8 +7,8 @@ from dataclasses import replace
 from functools import partial
 from typing import Final
 
-from PySide6.QtCore import Qt, Signal
-from PySide6.QtWidgets import QBoxLayout, QCheckBox, QGridLayout, QHBoxLayout, QVBoxLayout, QWidget
+from PySide6.QtCore import Signal
+from PySide6.QtWidgets import QBoxLayout, QCheckBox, QHBoxLayout, QVBoxLayout, QWidget
 
 from wizard.documents.wording.formatting import truncate_line
 from wizard.flow.steps import StepId
@@ -17,23 +17,24 @@ from wizard.model.labels.names import name_requirements
 from wizard.model.sales.offer import Offer
 from wizard.model.values.text import Text
 from wizard.offer.checks.bid_terms import BID_TERMS, check_binding_date
-from wizard.offer.checks.open_points import open_points
+from wizard.offer.checks.open_points import COMPLETE_ITEMS, open_points
+from wizard.offer.editing.confirmation import price_questions
 from wizard.tender.answering.answers import NO_BACKUP_SERVER
 from wizard.tender.answering.citing import short_facts
 from wizard.tender.answering.row_states import row_state
 from wizard.tender.bid.products import ProductName, propose_products
 from wizard.tender.bid.tasks import BidTask, TaskPlace
 from wizard.tender.schedule.checks import schedule_blockers
-from wizard.ui.offer.documents.confirmation import PriceConfirmation
+from wizard.ui.offer.documents.answers import price_answers
 from wizard.ui.state.session import Session
 from wizard.ui.tender.action_row import Action
 from wizard.ui.tender.design import DesignAdvisor
 from wizard.ui.tender.facts import SIDE_WIDTH, describe_fact
-from wizard.ui.tender.line_card import CheckLine, LineCard, create_blocker_mark
+from wizard.ui.tender.line_card import CheckLine, LineCard
 from wizard.ui.tender.products import ProductForm
 from wizard.ui.tender.shown_bid import ShownBid
 from wizard.ui.text.i18n import localise, tr
-from wizard.ui.widgets.base import create_label, create_separator, set_style_property
+from wizard.ui.widgets.base import create_label, set_style_property
 from wizard.ui.widgets.fields.project_fields import create_field
 from wizard.ui.widgets.scroll import ScrollPage
 
@@ -89,16 +90,7 @@ class BidChecklist(ScrollPage):
     def _build_blockers(self) -> LineCard:
         card = LineCard("", has_blockers=True)
         self.products = ProductForm(self._session)
-        self.confirmation = PriceConfirmation(self._session)
-        self._question = QWidget()
-        grid = QGridLayout(self._question)
-        grid.setContentsMargins(0, 0, 0, 4)
-        grid.setHorizontalSpacing(10)
-        grid.addWidget(create_separator(), 0, 0, 1, 2)
-        grid.addWidget(create_blocker_mark(), 1, 0, Qt.AlignmentFlag.AlignVCenter)
-        grid.addWidget(self.confirmation, 1, 1)
         card.add(self.products)
-        card.add(self._question)
         return card
 
     def _build_terms(self) -> LineCard:
@@ -143,6 +135,7 @@ class BidChecklist(ScrollPage):
         else:
             products = propose_products(offer, self._session.services.language(offer.project.customer.language))
             lines += self._offer_blockers(offer)
+            lines += self._price_lines(offer, is_outdated=bid.is_outdated)
         if products:
             title = tr("{n:part has|parts have} no product name or part number.", n=len(products))
             hint = tr("These are the catalogue’s examples. Correct them to what you will deliver.")
@@ -150,10 +143,7 @@ class BidChecklist(ScrollPage):
             lines.append(CheckLine(title, hint, [action]))
         self.blockers.show_lines(lines)
         self.products.show_products(products)
-        self.confirmation.show_offer(offer)
-        self.confirmation.setEnabled(not bid.is_outdated)
-        self._question.setHidden(self.confirmation.isHidden())
-        count = len(lines) + (not self.confirmation.isHidden())
+        count = len(lines)
         heading = tr("{n:thing blocks|things block} the bid", n=count) if count else tr("✓ Nothing blocks the bid")
         self.blockers.heading.setText(heading)
         set_style_property(self.blockers.heading, "level", "" if count else "good")
@@ -211,11 +201,17 @@ class BidChecklist(ScrollPage):
             action = Action(tr("Open Documents"), "open-documents", self.documents_requested.emit)
             if path is not None:
                 action = Action(tr("Go to the field"), f"enter-{point.subject}", self.fields[path].setFocus)
-            elif point.subject == "prices":
+            elif point.subject == "prices" or point.action == COMPLETE_ITEMS:
                 action = self._open("prices")
             elif point.subject == "design":
                 action = self._open("design")
             yield CheckLine(localise(point.action), " ".join(map(localise, point.reasons)), [action])
+
+    def _price_lines(self, offer: Offer, *, is_outdated: bool) -> Iterator[CheckLine]:
+        for question in price_questions(offer).values():
+            answers = [] if is_outdated else price_answers(self._session, offer, question)
+            actions = [Action(localise(answer.text), answer.name, answer.apply) for answer in answers]
+            yield CheckLine(localise(question.text), "\n".join(map(localise, question.details)), actions)
 
     def _task_line(self, task: BidTask) -> CheckLine:
         actions = [] if task.place is None else [self._open(task.place)]

@@ -23,7 +23,7 @@ class CheckLine(NamedTuple):
     amount: str = ""
 
 
-def create_blocker_mark() -> QLabel:
+def _create_blocker_mark() -> QLabel:
     """Create the red mark before a blocker."""
     mark = create_label("!", "mark")
     mark.setProperty("level", "blocker")
@@ -92,7 +92,7 @@ def _blocker_row(line: CheckLine) -> QHBoxLayout:
     row = QHBoxLayout()
     row.setContentsMargins(0, 4, 0, 4)
     row.setSpacing(10)
-    row.addWidget(create_blocker_mark())
+    row.addWidget(_create_blocker_mark())
     row.addLayout(words, 1)
     row.addWidget(create_label(line.amount, "differs"))
     return row

@@ -27,6 +27,19 @@ def put_footer_after(page: QWidget, footer: QWidget) -> None:
         QWidget.setTabOrder(before, after)
 
 
+def focus_next_within(panel: QWidget, *, forward: bool = True) -> None:
+    """Move the focus to a panel's next control. It goes round, and enters at the first one."""
+    focused = panel.window().focusWidget()
+    controls = [stop for stop in _tab_stops(panel) if stop.focusProxy() is None]
+    if not forward:
+        controls.reverse()
+    start = controls.index(focused) + 1 if focused in controls else 0
+    for control in (*controls[start:], *controls[:start]):
+        if control.isVisible() and control.isEnabled():
+            control.setFocus(Qt.FocusReason.TabFocusReason if forward else Qt.FocusReason.BacktabFocusReason)
+            return
+
+
 def pass_focus_to(field: QWidget, control: QWidget) -> None:
     """Let a control take the focus for the field around it."""
     # Qt reorders only widgets with a focus policy. A field that stayed behind would send Tab back to its control.

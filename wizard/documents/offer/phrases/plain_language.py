@@ -59,6 +59,9 @@ _TOPOLOGY_DESCRIPTIONS: Final[Mapping[str, Text]] = {
     Topology.FLEET: Text("A separate server at each site, all managed centrally."),
 }
 
+_NOTICEABLE_SHARE = Fraction(1, 10)
+"""Nobody wonders about a smaller difference in room."""
+
 
 def describe_topology_plainly(topology: Topology) -> Text:
     """Return a short, jargon-free description of a topology."""
@@ -220,7 +223,7 @@ def _shown_storage(choice: DesignChoice) -> Storage | None:
 
 def _shows_less_room(storage: Storage, other: Storage) -> bool:
     looks_equal = plain_size(storage.usable_bytes, is_capacity=True) == plain_size(other.usable_bytes, is_capacity=True)
-    return storage.usable_bytes < other.usable_bytes and not looks_equal
+    return storage.usable_bytes < other.usable_bytes * (1 - _NOTICEABLE_SHARE) and not looks_equal
 
 
 def _first_failover(design: Design | None) -> SiteFailover | None:

@@ -16,11 +16,9 @@ from wizard.model.inputs.project import Project
 from wizard.model.labels.names import join_with_and
 from wizard.model.sales.offer import Offer
 from wizard.model.values.text import Text
-from wizard.offer.checks.open_points import CHECK_PRICES, OpenPoint, cheaper_parts_point, in_row_order, open_points
-from wizard.offer.checks.sent_sizes import describe_sent_sizes
+from wizard.offer.checks.open_points import OpenPoint, cheaper_parts_point, in_row_order, open_points
 from wizard.offer.revision_labels import is_renewable
 from wizard.ui.offer.documents.file_options import FILE_KIND_LABELS, MAIN_KINDS
-from wizard.ui.offer.documents.files import FilesCard
 from wizard.ui.offer.documents.footer import DocumentsFooter
 from wizard.ui.offer.documents.preview import DocumentPreview
 from wizard.ui.offer.documents.row import RowState
@@ -34,7 +32,6 @@ from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import localise, tr
 from wizard.ui.theme import SCROLL_BAR_WIDTH
 from wizard.ui.widgets.base import set_button_text
-from wizard.ui.widgets.notice import Notice
 from wizard.ui.widgets.scroll import ScrollColumn, lay_out_now
 from wizard.ui.widgets.tab_order import set_visual_tab_order
 
@@ -43,7 +40,7 @@ if TYPE_CHECKING:
     from wizard.ui.files.exports import ExportController
 
 _LEFT_WIDTH: Final = 526
-_STACKED_HEIGHT: Final = 520
+_STACKED_HEIGHT: Final = 580
 _MAX_TENDER_REASONS: Final = 3
 
 
@@ -69,7 +66,6 @@ class DocumentsTab(OfferTab):
         """Yield the two columns."""
         session = self.session
         self.tiles = DocumentTiles(session)
-        self.files = FilesCard(session)
         self.card = RowsCard(session)
         self.preview = DocumentPreview(session)
         self.footer = DocumentsFooter()
@@ -79,20 +75,15 @@ class DocumentsTab(OfferTab):
         content = QWidget()
         cards = QVBoxLayout(content)
         cards.setContentsMargins(0, 0, 0, 0)
-        cards.setSpacing(12)
-        self.sizes_notice = Notice()
-        self.sizes_notice.hide()
-        cards.addWidget(self.sizes_notice)
-        cards.addWidget(self.files)
+        cards.setSpacing(0)
         cards.addWidget(self.card)
-        cards.addStretch(1)
         self.cards = ScrollColumn(_LEFT_WIDTH)
         self.cards.setAccessibleName(localise(self.title))
         self.cards.setWidget(content)
         self._left = QWidget()
         left = QVBoxLayout(self._left)
         left.setContentsMargins(0, 0, 0, 0)
-        left.setSpacing(12)
+        left.setSpacing(8)
         left.addWidget(self.tiles)
         left.addWidget(self.cards, 1)
         body = QWidget()
@@ -106,11 +97,10 @@ class DocumentsTab(OfferTab):
     def build_in_steps(self) -> WorkSteps:
         """Build the rows too."""
         yield from super().build_in_steps()
-        yield from self.card.build_in_steps()
-        self.footer.point_chosen.connect(self._go_to_point)
+        yield from self.card.build_in_steps(self.cards)
         self.footer.main_button.clicked.connect(self._on_main_action)
         self.preview.bid_built.connect(self._on_bid_built)
-        self.card.prices.gap_notice.checked.connect(self._go_on_finalising)
+        self.card.prices.gap_check.pricer.priced.connect(self._go_on_finalising)
         self.session.documents.order_changed.connect(self.stop_waiting)
         self.session.state_changed.connect(self._on_state_changed)
         self.session.project_changed.connect(self._on_project_changed)
@@ -120,7 +110,6 @@ class DocumentsTab(OfferTab):
         self._exports = exports
         self.footer.draft_button.clicked.connect(exports.export)
         self.footer.open_requested.connect(exports.show_folder)
-        self.files.options.file_requested.connect(exports.pick_order_file)
         self.card.files.options.file_requested.connect(exports.pick_order_file)
         self.card.files.folder_button.clicked.connect(exports.choose_send_folder)
         self.card.revisions.history.reexport_requested.connect(exports.export_revision)
@@ -148,15 +137,15 @@ class DocumentsTab(OfferTab):
             widget.setMinimumHeight(_STACKED_HEIGHT if is_narrow else 0)
 
     def figures_widget(self) -> QWidget:
-        """Return the question with an amount; the fields do not depend on the sizing."""
-        return self.card.prices.confirmation
+        """Return the answer with an amount; the fields do not depend on the sizing."""
+        return self.card.accessories.answers
 
     @property
     def initial_focus(self) -> QWidget:
-        """The name that an offer lacks, or else the selected tile. Never the main button."""
+        """The row of a customer that an offer lacks, or else the selected tile. Never the main button."""
         if self._is_offer and not self.session.project.customer.name.strip():
-            return self.card.customer.name
-        return self.tiles.buttons[self.session.documents.current]
+            return self.card.customer.form.button
+        return self.tiles.selected_button
 
     @property
     def _is_offer(self) -> bool:
@@ -173,14 +162,14 @@ class DocumentsTab(OfferTab):
         was_draft = self._offer is not None and self._offer.draft
         self._read_offers(has_result=displayed is not None)
         self.tiles.show_offer(self._offer)
-        self.files.refresh()
         self._show_rows()
         if was_draft and self._offer is not None and not self._offer.draft:
-            self.cards.verticalScrollBar().setValue(0)
+            lay_out_now(self.card.revisions)
+            self.cards.ensureWidgetVisible(self.card.revisions)
         self.preview.setVisible(displayed is not None)
         self.preview.refresh()
         yield
-        if displayed is not None and self._is_offer and self.card.advice.fold.is_open:
+        if displayed is not None and self._is_offer and self.card.advice.form.is_open:
             yield from self.card.advice.warnings.refresh_in_steps(displayed)
 
     def _read_offers(self, *, has_result: bool) -> None:
@@ -204,7 +193,7 @@ class DocumentsTab(OfferTab):
         if offer is None or not (self._is_offer and offer.draft):
             return
         yield from open_points(offer)
-        if (gap := self.card.prices.gap_notice.gap) is not None:
+        if (gap := self.card.prices.gap_check.gap) is not None:
             yield cheaper_parts_point(gap.text)
         if session.services.own_files.has_substitute_prices:
             reason = Text("Your catalogue was not found, so this draft has example prices in place of yours.")
@@ -241,12 +230,10 @@ class DocumentsTab(OfferTab):
             action = tr("Renew as revision {label}", label=offer.revision)
         elif self.session.project.offer.mode == "tender":
             action = tr("Finalise bid …") if self._asks_for_folder else tr("Finalise bid")
-            hint = tr(
-                "Finalising fixes content, number and date, and marks the bid as sent. You then submit its files."
-            )
+            hint = tr("Finalising cannot be undone.")
         else:
             action = tr("Finalise offer …") if self._asks_for_folder else tr("Finalise offer")
-            hint = tr("Finalising fixes content, number and date, and marks the offer as sent. You then email the PDF.")
+            hint = tr("Finalising cannot be undone.")
         if self._is_finalise_waiting:
             hint = tr("Checking for a cheaper design …")
         can_write = offer is not None and bool(kinds) and not self._is_writing
@@ -255,8 +242,7 @@ class DocumentsTab(OfferTab):
         set_button_text(self.footer.draft_button, tr("Save a copy …") if is_sent else tr("Save a draft …"))
         self.footer.draft_button.setVisible(self._is_offer and not self._is_renewal)
         self.footer.draft_button.setEnabled(can_write)
-        self.footer.show_points(self.points, hint)
-        self.sizes_notice.show_warning(tr("Memory"), localise(describe_sent_sizes(self.session.project)))
+        self.footer.show_blocking_rows(len(self.card.blocking_rows), hint)
 
     def show_task(self, status: str) -> None:
         """Show a file operation in the footer, and start no second one."""
@@ -284,15 +270,6 @@ class DocumentsTab(OfferTab):
 
     # --- actions ------------------------------------------------------------------------------------------------------
 
-    def _go_to_point(self, point: OpenPoint) -> None:
-        if point.action == CHECK_PRICES:
-            self.card.prices.prices_requested.emit(())
-            return
-        row = next(row for row in self.card.rows if row.subject == point.subject)
-        row.go_to_point()
-        lay_out_now(row)
-        self.cards.ensureWidgetVisible(row, 0, 0)
-
     def _on_main_action(self) -> None:
         if not self._is_offer:
             self._exports.export()
@@ -307,12 +284,12 @@ class DocumentsTab(OfferTab):
             if exports.gate.catch_up() and exports.may_finalise() and isValid(self):
                 self._read_offers(has_result=True)
                 self._is_finalise_waiting = True
-                self.card.prices.gap_notice.refresh()
+                self.card.prices.gap_check.pricer.update()
                 self._go_on_finalising()
 
     def _go_on_finalising(self) -> None:
         """Finalise once the search for cheaper parts has ended, unless the user has yet to see an open point."""
-        is_due = self._is_finalise_waiting and not self.card.prices.gap_notice.is_pending
+        is_due = self._is_finalise_waiting and not self.card.prices.gap_check.is_pending
         if is_due:
             self._is_finalise_waiting = False
         self._show_rows()

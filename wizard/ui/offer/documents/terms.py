@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from decimal import Decimal
+from typing import Final
 
 from PySide6.QtCore import Qt
 
@@ -12,67 +14,87 @@ from wizard.model.inputs.brand import COMMERCIAL_TERM_KINDS, USUAL_TERMS
 from wizard.model.inputs.offer_terms import OPTIONAL_TERMS
 from wizard.model.labels.field_table import FIELDS
 from wizard.model.sales.offer import Offer
+from wizard.model.values.text import Text
+from wizard.offer.checks.open_points import blockers_about
+from wizard.offer.checks.send_checks import group_remarks_by_reason
 from wizard.offer.defaults import offer_defaults
 from wizard.offer.editing.usual_terms import lacking_details
 from wizard.ui.offer.documents.parties import UsualDetailsRow
+from wizard.ui.offer.documents.questions import RowQuestion
 from wizard.ui.offer.documents.remember import RememberDetails
 from wizard.ui.offer.documents.row import RowState, SubjectRow
 from wizard.ui.state.pricer import BackgroundPricer
 from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import current_language, localise, tr
-from wizard.ui.widgets.base import create_label, show_text
 from wizard.ui.widgets.fields.form import ChoiceField
 from wizard.ui.widgets.fields.project_fields import create_field, create_line_field
 
+_INLINE_FIELD_WIDTH: Final = 250
+
 
 class WarrantyRow(SubjectRow):
-    """The warranty that the offer promises."""
+    """The warranty that the offer promises. While it is missing, the row itself has a field for it."""
 
     def __init__(self, session: Session) -> None:
-        super().__init__(session, tr("Warranty"), "warranty")
+        super().__init__(session, tr("Promised warranty"), "warranty", "warranty")
         self._field = create_line_field(session, "offer.warranty").without_label()
+        self._inline_field = create_line_field(session, "offer.warranty").without_label()
+        self._inline_field.setFixedSize(_INLINE_FIELD_WIDTH, 32)
+        self._inline_field.edit.returnPressed.connect(self.form.button.setFocus)
+        # The focus has moved on only after this signal.
+        self._inline_field.edit.editingFinished.connect(self.show_answers, Qt.ConnectionType.QueuedConnection)
+        self.head.addWidget(self._inline_field, 0, Qt.AlignmentFlag.AlignVCenter)
         self._remember = RememberDetails(session, "remember-warranty")
-        self.amount = create_label("", "caption", wrap=True)
-        self.amount.hide()
-        self.body.setContentsMargins(0, 3, 0, 3)
-        self.body.addWidget(self._field)
-        self.body.addWidget(self.amount)
-        self.body.addWidget(self._remember)
+        self.form.fields.insertWidget(0, self._field)
+        self.form.add(self._remember)
         self.pricer: BackgroundPricer[Decimal | None] = BackgroundPricer(session, price_warranty, None, self)
-        self.pricer.priced.connect(self._show_amount)
-        session.replaced.connect(self.amount.hide)
+        self.pricer.priced.connect(self.show_again)
 
-    def _show_amount(self) -> None:
-        net = self.pricer.prices
-        assessment = self.session.assessment
-        if net is None:  # The line stays meanwhile, so that the rows below it do not jump with each key.
-            self.amount.setText(tr("Calculating …"))
-        elif net and assessment is not None:
-            amount = Formatter(current_language(), assessment.currency).money(net, signed=True)
-            show_text(self.amount, tr("This warranty changes the total by {amount}.", amount=amount))
-        else:
-            self.amount.hide()
-
-    def show_state(self, state: RowState) -> None:
-        super().show_state(state)
-        offer = state.offer
-        stated = "" if offer is None else offer.particulars.warranty
-        self.setVisible(state.is_offer)
-        self._field.set_placeholder(stated or localise(FIELDS["offer.warranty"].hint))
-        self._field.refresh()
+    def refresh_form(self, state: RowState) -> None:
+        stated = _stated_warranty(state)
+        for field in (self._field, self._inline_field):
+            field.set_placeholder(stated or tr("e.g. 3 years, next business day"))
+            field.refresh()
         self.pricer.update()
-        self._show_amount()
         self._remember.offer_details({"warranty"} if stated else set())
 
+    def find_questions(self, state: RowState) -> Iterator[RowQuestion]:
+        if state.draft is None or not self.points:
+            return
+        if _stated_warranty(state):
+            text, *details = group_remarks_by_reason(blockers_about("warranty", state.draft))
+            yield RowQuestion(text, details)
+        else:
+            yield RowQuestion(Text("What do you promise?"), is_asked_by_field=True)
+
+    def show_answers(self) -> None:
+        super().show_answers()
+        is_asked = any(question.is_asked_by_field for question in self.questions)
+        has_field = (is_asked or self._inline_field.edit.hasFocus()) and not self.form.is_open
+        self._inline_field.setVisible(has_field)
+        self.arrow.setVisible(not has_field)
+
+    def describe(self, state: RowState) -> str:
+        stated = _stated_warranty(state)
+        net = self.pricer.prices
+        if not (net and stated) or state.offer is None:
+            return stated or tr("Not stated")
+        amount = Formatter(current_language(), state.offer.currency).money(net, signed=True)
+        return tr("{warranty} · changes the total by {amount}", warranty=stated, amount=amount)
+
     def is_settled(self, state: RowState) -> bool:
-        return state.offer is not None and bool(state.offer.particulars.warranty)
+        return bool(_stated_warranty(state))
+
+
+def _stated_warranty(state: RowState) -> str:
+    return "" if state.offer is None else state.offer.particulars.warranty
 
 
 class TermsRow(UsualDetailsRow):
     """The commercial terms in one line. A bid has the buyer's date and term instead of a validity."""
 
     def __init__(self, session: Session) -> None:
-        super().__init__(session, tr("Terms"), "terms")
+        super().__init__(session, tr("Terms"), "terms", "terms")
         usual = [create_line_field(session, f"offer.{name}") for name in COMMERCIAL_TERM_KINDS if name != "warranty"]
         valid_days = create_line_field(session, "offer.valid_days")
         valid_days.set_placeholder(str(offer_defaults()["valid_days"]))
@@ -83,27 +105,9 @@ class TermsRow(UsualDetailsRow):
         others = [*self._optional.values(), valid_days, *(create_field(session, path) for path in paths)]
         self._by_path = {field.path: field for field in (*usual, *others)}
         self.add_fields(usual, *others)
-        self._asked: set[str] = set()
-        session.replaced.connect(self._forget_questions)
 
-    def _forget_questions(self) -> None:
-        self._asked = set()
-
-    def _ask_for(self, state: RowState, missing: set[str]) -> None:
-        """Open the row when the offer starts to lack a term, and never by typing."""
-        is_draft = state.is_offer and (state.offer is None or state.offer.draft)
-        if not is_draft and self._asked:
-            self._forget_questions()
-            self.close_folds()
-        if is_draft and missing - self._asked:
-            self._asked |= missing
-            self.open_unasked(self.fold)
-
-    def show_state(self, state: RowState) -> None:
-        super().show_state(state)
-        self.setVisible(state.is_offer)
+    def refresh_form(self, state: RowState) -> None:
         terms = self.session.project.offer
-        details = self.details(state)
         is_bid = terms.mode == "tender"
         is_shortened = state.internal is not None and state.internal.validity_limited_by is not None
         asks_for_longer = terms.valid_days is not None or terms.binding_until is not None or bool(self.points)
@@ -118,12 +122,17 @@ class TermsRow(UsualDetailsRow):
             field.setVisible(is_shown or field.hasFocus() or path in self.session.rejected_inputs)
         self._show_optional_terms()
         self.show_details(state)
-        self._ask_for(state, self._missing(state) | {point.action.template for point in self.points})
-        parts = [details.delivery, details.payment]
-        if state.internal is not None:
-            parts.append(_describe_validity(state.internal))
-        self.show_summary(" · ".join(filter(None, parts)), tr("Delivery, payment and validity"))
         self.remember.offer_details(set(USUAL_TERMS))
+
+    def describe(self, state: RowState) -> str:
+        details = self.details(state)
+        parts = ["" if state.internal is None else _describe_validity(state.internal)]
+        missing = self._missing(state)
+        if missing == {"delivery", "payment"}:
+            parts.append(tr("Delivery and payment are not stated"))
+        elif missing:
+            parts.append(tr("Delivery is not stated") if "delivery" in missing else tr("Payment is not stated"))
+        return " · ".join(filter(None, (*parts, details.delivery, details.payment))) or tr("Not stated")
 
     def _show_optional_terms(self) -> None:
         """List each term's choices. The first leaves the term to the branding, so it names what applies then."""
@@ -143,14 +152,7 @@ class TermsRow(UsualDetailsRow):
         return {"delivery", "payment"} & lacking_details(self.details(state))
 
     def is_settled(self, state: RowState) -> bool:
-        return not self._missing(state)
-
-    def go_to_point(self) -> None:
-        self.fold.button.setChecked(True)
-        super().go_to_point()
-        for path in ("offer.binding_until", "offer.validity_reason"):
-            if self._by_path[path].isVisible():
-                self._by_path[path].setFocus(Qt.FocusReason.TabFocusReason)
+        return state.internal is not None and not self._missing(state)
 
 
 def _describe_validity(offer: Offer) -> str:
@@ -160,10 +162,10 @@ def _describe_validity(offer: Offer) -> str:
     for line in offer.lines:
         if limit is not None and limit in (line.part, line.key):
             return tr(
-                "valid until {day}, when the price of {part} expires",
+                "Valid until {day}, when the price of {part} expires",
                 day=offer.valid_until,
                 part=line.article.shorten(line.text),
             )
     if offer.draft and offer.mode != "tender":
-        return tr("valid {n:day|days}", n=(offer.valid_until - offer.date).days)
-    return tr("valid until {day}", day=offer.valid_until)
+        return tr("Valid for {n:day|days}", n=(offer.valid_until - offer.date).days)
+    return tr("Valid until {day}", day=offer.valid_until)

@@ -6,7 +6,7 @@ import re
 from collections.abc import Sequence
 from typing import Final
 
-from PySide6.QtCore import QEvent, QObject, QPoint, Qt, Signal
+from PySide6.QtCore import QPoint, Qt, Signal
 from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import (
     QApplication,
@@ -27,6 +27,7 @@ from wizard.ui.theme import apply_style_sheet
 from wizard.ui.widgets.base import clear_layout, create_button, create_label, create_separator, not_none
 from wizard.ui.widgets.collapsible import CollapsibleSection
 from wizard.ui.widgets.glossary import GlossaryButton
+from wizard.ui.widgets.popup import OutsideWatcher
 from wizard.ui.widgets.scroll import ScrollArea
 from wizard.ui.widgets.source_label import SourceLabel
 
@@ -119,6 +120,8 @@ class ExplanationPopup(QFrame):
         self.setProperty("role", "popup")
         self._anchor: QWidget | None = None
         self._scheduler = StepScheduler(self)
+        self._watcher = OutsideWatcher(self)
+        self._watcher.left.connect(self._close_popup)
         self._column = column = QVBoxLayout(self)
         column.setContentsMargins(16, 12, 4, 14)
         header = QHBoxLayout()
@@ -181,9 +184,7 @@ class ExplanationPopup(QFrame):
         self.show()
         self.raise_()
         self._scroll.setFocus(Qt.FocusReason.PopupFocusReason)
-        application = QApplication.instance()
-        if application is not None:
-            application.installEventFilter(self)
+        self._watcher.start(widget)
 
     def dismiss(self) -> None:
         """Close the popup and return the focus to the figure."""
@@ -201,24 +202,8 @@ class ExplanationPopup(QFrame):
         else:
             super().keyPressEvent(event)
 
-    def eventFilter(self, watched: QObject, event: QEvent) -> bool:
-        """Close when another widget is clicked or receives the focus."""
-        if (
-            event.type() in (QEvent.Type.MouseButtonPress, QEvent.Type.FocusIn)
-            and isinstance(watched, QWidget)
-            and not self._owns_widget(watched)
-        ):
-            self._close_popup()
-        return False
-
-    def _owns_widget(self, widget: QWidget) -> bool:
-        """Return whether a widget is part of the popup or is its anchor, whose own click closes the popup."""
-        return widget is self or widget is self._anchor or self.isAncestorOf(widget)
-
     def _close_popup(self) -> None:
-        application = QApplication.instance()
-        if application is not None:
-            application.removeEventFilter(self)
+        self._watcher.stop()
         self._scheduler.stop()
         self.hide()
         self.closed.emit()
