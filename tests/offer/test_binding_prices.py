@@ -101,6 +101,13 @@ def test_a_kept_estimate_is_charged_at_every_site():
     assert not any(line.is_estimate for line in kept.lines)
 
 
+def test_a_price_for_the_whole_server_asks_again_about_an_estimate_that_was_kept():
+    kept = confirmed(change_terms(tiny_project("server"), **BINDING), keeps_estimates=True)
+    priced = entered(kept, SERVER, unit_net=9000)
+    assert actions(priced) == ["Confirm what the prices include"]
+    assert actions(confirmed(priced)) == []
+
+
 def test_what_a_servers_price_includes_is_asked_only_once_it_has_a_price():
     with_cost = entered(change_terms(tiny_project("server"), **BINDING), SERVER, purchase_net=5000)
     assert "accessories" not in price_questions(offer_of(with_cost))

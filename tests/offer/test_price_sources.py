@@ -31,7 +31,7 @@ def test_expired_bundled_prices_are_not_the_sellers_own(cost):
     offer = deal.apply(project).terms(margin_percent=Decimal(18)).offer
     assert describe_hardware_prices(offer) is None
     later = make_offer(deal.project, deal.assessment, on=DAY.replace(year=2030), view="internal")
-    assert str(describe_subscription_prices(later)).startswith("List prices, valid until")
+    assert str(describe_subscription_prices(later)).startswith("List prices, which end on")
 
 
 def test_a_cost_does_not_change_the_date_of_a_list_price():

@@ -39,7 +39,8 @@ def _node_models(offer: Offer) -> tuple[NodeModel, ...]:
         if is_class and (chassis.vendor == "generic" or "/" in chassis.vendor or not _is_class_of_model(chassis)):
             continue
         name = short_name(short_part_name(chassis, with_vendor=True))
-        models.append(NodeModel(part_id, name, int(count), is_class))
+        manufacturer = "" if is_class or chassis.vendor == "generic" else chassis.vendor
+        models.append(NodeModel(part_id, name, int(count), is_class, manufacturer))
     return tuple(models)
 
 

@@ -9,6 +9,8 @@ from wizard.model.values.text import Language, Text
 from wizard.persistence import languages
 from wizard.project.answers import rename_site, validated_copy
 
+SITE_NAME = Text("Site {n}")
+ROOM_NAME = Text("Room {n}")
 _GROUP_NAME = Text("VMs at {site}")
 
 
@@ -34,10 +36,21 @@ def with_translated_default_names(before: Project, edited: Project) -> Project:
     return project
 
 
+def with_numbered_names(project: Project, old: Text, new: Text, language: Language) -> Project:
+    """Return the project with one kind of proposed name in place of another, such as “Room 1” for “Site 1”."""
+    for number in range(1, len(project.sites) + 1):
+        names = [site.name for site in project.sites]
+        was = old.filled(n=number).render(language)
+        now = new.filled(n=number).render(language)
+        if was in names and now not in names:
+            project = rename_site(project, names.index(was), now)
+    return project
+
+
 def _proposed_names(sites: int) -> Iterator[Text]:
     yield from (Text("Headquarters"), Text("Standby site"), Text("Branch"))
     for number in range(1, sites + 1):
-        yield from (Text("Site {n}", n=number), Text("Branch {n}", n=number))
+        yield from (SITE_NAME.filled(n=number), ROOM_NAME.filled(n=number), Text("Branch {n}", n=number))
 
 
 def _with_group_renamed(project: Project, was: str, now: str) -> Project:

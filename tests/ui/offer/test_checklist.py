@@ -82,12 +82,14 @@ def test_no_row_moves_with_the_type_or_an_answer_and_each_answer_settles_only_it
     person.wait()
     assert person.focus() is person.line("offer.warranty"), "the field stays while it is being filled in"
     person.press("Return")
+    person.wait()
+    assert (person.focus(), tab.card.warranty.form.is_open) == (tab.card.warranty.form.button, False)
     assert (blocking(tab), places(tab)) == (["prices", "accessories", "subscriptions"], first)
     click(person, "keep-estimates")
     assert person.focus() is tab.card.accessories.form.button
     assert (blocking(tab), places(tab)) == (["prices", "subscriptions"], first)
     assert tab.card.subscriptions.summary.text().replace("\xa0", " ") == "They expired on 10 January 2027."
-    assert tab.cards.verticalScrollBar().maximum() == 0
+    assert tab.card.list.verticalScrollBar().maximum() == 0
 
 
 def test_every_form_opens_from_the_keyboard_keeps_the_focus_and_returns_it(seller):
@@ -103,7 +105,7 @@ def test_every_form_opens_from_the_keyboard_keeps_the_focus_and_returns_it(selle
         form.button.setFocus()
         person.press("Return")
         person.wait()
-        assert tab.cards.rect().contains(form.geometry()), "the preview stays free"
+        assert tab.card.rect().contains(form.geometry()), "the preview stays free"
         visited = []
         while person.focus() not in visited:
             assert form.isAncestorOf(person.focus())

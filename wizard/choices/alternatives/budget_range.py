@@ -142,13 +142,14 @@ def price_known_minimum(pricer: ChangePricer, totals: BudgetRange) -> PricedChan
     """
     if totals.lowest_trade_offs is None:
         return None
-    budgeted = with_answers(pricer.project, _budget_answers(pricer, totals.cheapest_net))
+    budgeted = with_answers(pricer.project, budget_answers_for(pricer, totals.cheapest_net))
     lowered = budgeted.with_trade_offs(trade_offs_for(budgeted, totals.lowest_trade_offs))
     priced = pricer.price(Change.to(lowered, "cheapest", cheapest_title(pricer.assessment)))
     return priced if priced.design is not None and priced.total_net == totals.cheapest_net else None
 
 
-def _budget_answers(pricer: ChangePricer, total: Decimal) -> AnswerChanges:
+def budget_answers_for(pricer: ChangePricer, total: Decimal) -> AnswerChanges:
+    """Return the answers that make a total the budget."""
     answers = {"budget.net": ceil(total), "budget.currency": pricer.assessment.currency, "budget.concessions": None}
     if has_proposed_services(pricer.project):
         answers["budget.counts_services"] = True
@@ -157,7 +158,7 @@ def _budget_answers(pricer: ChangePricer, total: Decimal) -> AnswerChanges:
 
 def price_with_budget(pricer: ChangePricer, key: str, title: Text, total: Decimal) -> PricedChange | None:
     """Set the budget to a design's total. Where discounts or kept parts hide that design, fit the whole total too."""
-    change = Change.of_answers(key, title, _budget_answers(pricer, total))
+    change = Change.of_answers(key, title, budget_answers_for(pricer, total))
     priced = pricer.price(change)
     if priced.total_net != total and priced.assessment is not None and needs_new_search(priced.assessment):
         budgeted = priced.project

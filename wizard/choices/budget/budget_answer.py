@@ -22,7 +22,10 @@ from wizard.choices.alternatives.designs import Alternative, offered_alternative
 from wizard.choices.budget.budget_ways import (
     BudgetWay,
     describe_conditions,
+    describe_consequences,
+    describe_no_fit,
     find_budget_ways,
+    find_compromises,
     suggest_ha_for_some,
     way_without_manufacturer,
 )
@@ -50,6 +53,10 @@ class BudgetCard:
     """Whether the offered design is the minimum. It keeps its name, which the other steps use too."""
     is_being_checked: bool = False
     """Whether the search still tries to meet more rules at this price. The card cannot be chosen until then."""
+    answers: tuple[Text, ...] = ()
+    """The requirements that it changes."""
+    consequences: tuple[Text, ...] = ()
+    """Whole sentences on an option that changes requirements, to be read before it is applied."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -72,8 +79,7 @@ def describe_verdict(assessment: Assessment, totals: BudgetRange | None, missing
 
     The shortfall is the offer's, as in the list of steps. That of the minimum takes a search, and is on its card.
     """
-    if assessment.budget_net is None:
-        return Text("Price for your requirements")
+    assert assessment.budget_net is not None
     gap = describe_excess(assessment)
     if gap is not None and totals is not None and totals.cheapest_net <= assessment.budget_net:
         return Text("{excess}, but a cheaper design fits", excess=gap)
@@ -88,6 +94,26 @@ def describe_verdict(assessment: Assessment, totals: BudgetRange | None, missing
         return text.filled(n=len(trade_offs), services=missing)
     verdict = Text("The budget also covers the recommended design") if trade_offs else Text("The budget is sufficient")
     return verdict if missing is None else Text("{verdict}, without {services}", verdict=verdict, services=missing)
+
+
+def is_out_of_reach(answer: BudgetAnswer, assessment: Assessment) -> bool:
+    """Return whether no design for the stated requirements meets the budget."""
+    if budget_shortfall(assessment) is None or assessment.budget_net is None:
+        return False
+    if answer.totals is not None:
+        return answer.totals.cheapest_net > assessment.budget_net
+    if not answer.is_complete and assessment.configured is not None:  # A new search may still find one.
+        return False
+    return not any(card.closes_gap and not card.answers for card in answer.cards)
+
+
+def describe_lack_of_options(answer: BudgetAnswer, assessment: Assessment) -> Text | None:
+    """Return the heading for a budget that not even changed requirements meet."""
+    if not answer.is_complete or not answer.cards or any(card.closes_gap for card in answer.cards):
+        return None
+    if not is_out_of_reach(answer, assessment):
+        return None
+    return describe_no_fit(assessment, [card.change.total_net for card in answer.cards])
 
 
 _Places = dict[str, list[BudgetCard | None]]
@@ -174,7 +200,7 @@ def _search_over_budget(
         yield from _known_minimum(pricer, totals)
     found = (replace(_card(pricer, way, Text("Apply")), closes_gap=True) for way in find_budget_ways(pricer))
     ways = list(islice(found, 1))
-    yield "ways", ways
+    yield "ways", ways or [None]
     cheapest_net = cheapest_extension_net(pricer) if totals is None else totals.cheapest_net
     if cheapest_net is not None and budget_gap(assessment, cheapest_net) is not None:
         yield "cheapest", _budget_card(pricer, "cheapest", cheapest_title(pricer.assessment), cheapest_net)
@@ -189,6 +215,13 @@ def _search_over_budget(
     for way in found:
         ways.append(way)
         yield "ways", ways
+    if ways:
+        return
+    yield "ways", [None]
+    for compromise in find_compromises(pricer):
+        ways.append(_card(pricer, compromise, Text("Apply")))
+        yield "ways", [*ways, None]
+    yield "ways", ways
 
 
 def _keeps_recommended_card(assessment: Assessment, totals: BudgetRange) -> bool:
@@ -276,4 +309,10 @@ def _card(pricer: ChangePricer, way: BudgetWay, action: Text | None) -> BudgetCa
     repeated = list(describe_weaker_site_recovery(offered, design))
     consequences = [text for text in describe_conditions(way.change, offered) if text not in repeated]
     conditions = (*way.answers, *design.missed_requirements, *consequences, *describe_lost_price(way.change, offered))
-    return BudgetCard(way.change, action, conditions, tuple(suggest_ha_for_some(way.change, pricer.project)))
+    hints = tuple(suggest_ha_for_some(way.change, pricer.project))
+    sentences = list(describe_consequences(way, pricer.project, offered)) if way.answers else []
+    budget = None if way.change.assessment is None else way.change.assessment.budget_net
+    if way.answers and budget is not None and budget != pricer.assessment.budget_net:
+        text = Text("The budget is raised to {budget:estimate} {currency}.")
+        sentences.append(text.filled(budget=budget, currency=pricer.assessment.currency))
+    return BudgetCard(way.change, action, conditions, hints, answers=way.answers, consequences=tuple(sentences))

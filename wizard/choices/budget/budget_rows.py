@@ -4,9 +4,13 @@ from __future__ import annotations
 
 from typing import Final
 
+from wizard.choices.availability.failure_levels import describe_outage
 from wizard.choices.budget.budget_answer import BudgetAnswer, BudgetCard
 from wizard.choices.results.decision_rows import Cell, DecisionRow, Line, decision_rows
+from wizard.flow.outcome import main_site_design
+from wizard.model.labels.names import join_texts
 from wizard.model.results.assessment import Assessment
+from wizard.model.results.design_names import design_headline
 from wizard.model.values.text import Text
 
 _MAX_COLUMNS: Final = 5
@@ -43,3 +47,14 @@ def budget_rows(answer: BudgetAnswer, assessment: Assessment) -> list[DecisionRo
 def _list_conditions(card: BudgetCard) -> Cell:
     conditions = [Line(text, is_worse=True) for text in card.conditions]
     return (*conditions, *map(Line, card.hints))
+
+
+def describe_briefly(card: BudgetCard) -> tuple[Text, bool]:
+    """Return an option in one line, and whether that line names a risk."""
+    design = card.change.design
+    assert design is not None
+    if not card.answers:
+        return design_headline(design), False
+    if design.has_nodes and main_site_design(design).node_count == 1:
+        return Text("If a server fails: {effect}", effect=describe_outage(design)), True
+    return join_texts(card.answers, "; "), False

@@ -2,19 +2,20 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import replace
 from decimal import Decimal
 from itertools import chain, islice
 from typing import Final, NamedTuple
 
-from wizard.choices.alternatives.budget_range import range_of
+from wizard.choices.alternatives.budget_range import budget_answers_for, find_range, range_of
 from wizard.choices.availability.backup_choices import OFFSITE_ROW, is_fully_included
 from wizard.choices.availability.failure_levels import LEVEL_ANSWERS, LEVEL_TITLES, describe_outage
 from wizard.choices.configurator.keeping import searched_again
 from wizard.choices.configurator.manufacturer import ANY_MANUFACTURER
 from wizard.choices.current_setup.hardware_ways import WAYS_WITH_REUSED_SERVERS, reusable_clusters, with_way
+from wizard.choices.current_setup.switches import SPEED_PATH, own_switch_steps
 from wizard.choices.redesign import describe_lost_price, find_redesign, meets_budget, needs_new_search
 from wizard.choices.sites.site_choices import layout_change
 from wizard.choices.sites.site_savings import (
@@ -54,7 +55,6 @@ from wizard.project.site_layout import SITE_LOSS_PATH, SITE_TARGET_PATHS, main_l
 from wizard.project.stored_hardware import reset_parts
 from wizard.project.trade_offs import holds_trade_offs
 
-NO_WAY: Final = Text("We found no design within this budget.")
 _MAX_WAYS: Final = 3
 _RESET: Final = Text("Reset your choice of hardware")
 _KEEP_KEY: Final = "existing.keep_nodes"
@@ -65,6 +65,7 @@ _HARD_DISKS_AND_MORE: Final = Text("Hard disks and further savings")
 _WAY_TITLES: Final = {
     "release": _RESET,
     "preferences": _RESET,
+    SPEED_PATH: Text("Use your own switches"),
     _KEEP_KEY: Text("Keep your servers"),
     _ARRAY_KEY: Text("New servers, keep the array"),
     MEDIUM_KEY: ON_HARD_DISKS,
@@ -115,10 +116,13 @@ class BudgetWay(NamedTuple):
 
 def ways_to_budget(pricer: ChangePricer) -> Iterator[PricedChange]:
     """Yield the ways to meet the budget, each with its consequences as sentences."""
+    return (_with_consequences(way, pricer) for way in find_budget_ways(pricer))
+
+
+def _with_consequences(way: BudgetWay, pricer: ChangePricer) -> PricedChange:
     before = pricer.assessment.chosen
-    for way in find_budget_ways(pricer):
-        assert before is not None
-        yield replace(way.change, details=join_texts(_consequences(way, pricer.project, before), " "))
+    assert before is not None
+    return replace(way.change, details=join_texts(describe_consequences(way, pricer.project, before), " "))
 
 
 def find_budget_ways(pricer: ChangePricer) -> Iterator[BudgetWay]:
@@ -126,6 +130,50 @@ def find_budget_ways(pricer: ChangePricer) -> Iterator[BudgetWay]:
     design = feasible_design(pricer.assessment)
     if design is not None and pricer.project.workload.groups and budget_shortfall(pricer.assessment) is not None:
         yield from _fitting_changes(pricer, design)
+
+
+def find_compromises(pricer: ChangePricer) -> Iterator[BudgetWay]:
+    """Yield the cheapest option that is still a cluster, and the cheapest of all. Each raises the budget to its total.
+
+    They are for a budget that no option meets.
+    """
+    project = pricer.project
+    design = feasible_design(pricer.assessment)
+    if design is None or not project.workload.groups:
+        return
+    totals = find_range(pricer)
+    to_beat = pricer.assessment.offer_total_net if totals is None else totals.cheapest_net
+    losses = [*_releasing_hardware(project), *chain(*_tiers_of_losses(pricer))]
+    if main_site_design(design).node_count == 1:
+        yield from filter(None, [_cheapest_way(pricer, losses, to_beat)])
+        return
+    keeping_ha = [steps for steps in losses if steps[0].key != "availability.ha"]
+    for requirements in (losses, keeping_ha):
+        way = _cheapest_way(pricer, requirements, to_beat)
+        if way is not None and way.change.design is not None and main_site_design(way.change.design).node_count > 1:
+            to_beat = way.change.total_net
+            yield way
+            break
+    others = [steps for steps in losses if steps[0].key not in _ANSWERS_FOR_A_CLUSTER]
+    single_servers = (_cheapest_way(pricer, [*others, steps], to_beat) for steps in _single_server_steps(project))
+    yield from islice(filter(None, single_servers), 1)
+
+
+def _cheapest_way(pricer: ChangePricer, requirements: _Requirements, to_beat: Decimal | None) -> BudgetWay | None:
+    """Return the lowest total that giving up some requirements reaches, without the losses that save nothing."""
+    total = _WaySearch(pricer).cheapest_total([steps[-1] for steps in requirements]) if requirements else None
+    if total is None or to_beat is None or total >= to_beat:
+        return None
+    raised = pricer.price(Change.of_answers("budget", Text("Raise budget"), budget_answers_for(pricer, total)))
+    if raised.assessment is None:
+        return None
+    search = _WaySearch(replace(pricer, project=raised.project, assessment=raised.assessment))
+    way = search.combined_way(requirements) or next(search.single_ways(requirements), None)
+    if way is None:
+        return None
+    # Its difference is that to the offer, not to the design for the raised budget.
+    change = pricer.price(Change.to(way.change.project, way.change.key, way.change.title))
+    return way._replace(change=change) if meets_budget(change) else None
 
 
 def way_without_manufacturer(pricer: ChangePricer, with_chosen: Assessment) -> Iterator[BudgetWay]:
@@ -259,7 +307,9 @@ def _tiers_of_losses(pricer: ChangePricer) -> list[list[list[Scenario]]]:
         # Without backup servers, a standby site needs a mirror, which can cost more than they do.
         great_losses.insert(1, "backup.target")
     great = [[by_key.pop(key)] for key in great_losses if key in by_key]
-    return [list(by_key.values()), *great]
+    # Switches that the customer may already have cost nothing, so they come before any loss at a second site.
+    switches = [] if main_layout(project) == "single" else list(own_switch_steps(pricer))
+    return [[*switches, *by_key.values()], *great]
 
 
 def _releasing_hardware(project: Project) -> Iterator[list[Scenario]]:
@@ -353,16 +403,17 @@ class _WaySearch:
 
     def is_too_dear(self, steps: Sequence[Scenario]) -> bool:
         """Return whether the cheapest design after some steps is known to exceed the budget."""
-        cheapest = self._cheapest_total(steps)
+        cheapest = self.cheapest_total(steps)
         return cheapest is not None and cheapest > (self._pricer.assessment.budget_net or 0)
 
     def _may_fit(self, steps: Sequence[Scenario]) -> bool:
         # The cheapest design takes three searches, the best one within a budget up to thirty.
-        if self._cheapest_total(steps) is None:
+        if self.cheapest_total(steps) is None:
             return self._way(steps) is not None
         return not self.is_too_dear(steps)
 
-    def _cheapest_total(self, steps: Sequence[Scenario]) -> Decimal | None:
+    def cheapest_total(self, steps: Sequence[Scenario]) -> Decimal | None:
+        """Return the total of the cheapest design after some steps; None if no budget steers its servers."""
         key = tuple(step.title for step in steps)
         if key not in self._cheapest:
             totals = None
@@ -408,7 +459,7 @@ def _fits(way: PricedChange, pricer: ChangePricer) -> bool:
     return len(way.design.missed_requirements) <= len(before.missed_requirements)
 
 
-def _consequences(way: BudgetWay, project: Project, before: Design) -> Iterator[Text]:
+def describe_consequences(way: BudgetWay, project: Project, before: Design) -> Iterator[Text]:
     """Yield what a way asks for, its design, and what else gets worse."""
     design = way.change.design
     assert design is not None
@@ -487,13 +538,24 @@ def describe_way(way: PricedChange, currency: str) -> Text:
     return text.filled(title=way.title, total=way.total_net, currency=currency, details=way.details)
 
 
+def describe_no_fit(assessment: Assessment, totals: Iterable[Decimal | None]) -> Text:
+    """Say that nothing meets the budget, with the lowest of some totals."""
+    text = Text("No design fits {budget:estimate} {currency}.")
+    cheapest = min(filter(None, totals), default=None)
+    if cheapest is not None:
+        text = Text("No design fits {budget:estimate} {currency}. The cheapest costs {total:estimate} {currency}.")
+    return text.filled(budget=assessment.budget_net, total=cheapest, currency=assessment.currency)
+
+
 def describe_ways_out(pricer: ChangePricer) -> list[Text]:
     """Return a line for each way out, or why there is none."""
     assessment = pricer.assessment
     lines = [describe_way(way, assessment.currency) for way in find_ways_out(pricer)]
     design = feasible_design(assessment)
     if not lines and design is not None and budget_shortfall(assessment):
-        return [NO_WAY]
+        compromises = [_with_consequences(way, pricer) for way in find_compromises(pricer)]
+        verdict = describe_no_fit(assessment, [change.total_net for change in compromises])
+        return [verdict, *(describe_way(change, assessment.currency) for change in compromises)]
     return lines
 
 

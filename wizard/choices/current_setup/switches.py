@@ -16,6 +16,7 @@ from wizard.model.parts.port_types import TWO_CONNECTOR_GBPS
 from wizard.model.results.change_pricing import Change, ChangePricer, PricedChange
 from wizard.model.results.design import Design
 from wizard.model.results.ports import OTHER_CONNECTOR_KEY, SLOW_VM_NETWORK_KEYS
+from wizard.model.results.scenario import Scenario
 from wizard.model.values.judgement import Level
 from wizard.model.values.scales import round_to_whole
 from wizard.model.values.sentence import Sentence
@@ -63,6 +64,21 @@ USUAL_PORTS: Final = (
 )
 _NOTABLE_SHARE: Final = Decimal("0.01")
 """A surcharge of this share of the total is explained even before its speed is selected."""
+
+
+def own_switch_steps(pricer: ChangePricer) -> Iterator[list[Scenario]]:
+    """Yield the steps that state fast ports, if new switches are sold only because the customer's are unknown."""
+    design = pricer.assessment.chosen
+    project = pricer.project
+    is_unknown = project.existing.switch_gbps is None and not project.preferences.new_switches
+    if design is None or not is_unknown or not count_new_switches(design):
+        return
+    text = Text("your own switches must have free ports of {ports}")
+    fast = [ports for ports in USUAL_PORTS if (ports.gbps or 0) > _SLOWEST_GBPS and ports.connector != "RJ45"]
+    yield [
+        Scenario(SPEED_PATH, text.filled(ports=ports.label), {SPEED_PATH: ports.gbps, CONNECTOR_PATH: ports.connector})
+        for ports in fast
+    ]
 
 
 def price_speeds(pricer: ChangePricer) -> Iterator[SwitchPrices]:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections import defaultdict
+from collections.abc import Sequence
 from decimal import Decimal
 from math import floor
 from typing import Final, NamedTuple
@@ -21,6 +22,7 @@ _SERVER_PARTS: Final = {
     Gpu: Text("GPUs"),
     Array: Text("Storage system"),
 }
+_NAMED_ROWS: Final = 5
 _OTHER_PARTS: Final = Text("Other server parts")
 
 
@@ -48,6 +50,25 @@ def money_rows(offer: Offer, formatter: Formatter) -> list[MoneyRow]:
     discount = offer.total_net - sum(amounts.values())
     amounts[formatter.render(Text("Discount"))] += discount
     return _rounded({label: net for label, net in amounts.items() if net}, offer.total_net)
+
+
+def largest_rows(rows: Sequence[MoneyRow], formatter: Formatter) -> list[MoneyRow]:
+    """Return the largest amounts, and one row for all others. A discount keeps its own, so that no row is mixed."""
+    charged = sorted((row for row in rows if row.net > 0), key=lambda row: -row.net)
+    if len(charged) > _NAMED_ROWS + 1:
+        rest = sum(row.net for row in charged[_NAMED_ROWS:])
+        charged[_NAMED_ROWS:] = [MoneyRow(formatter.render(Text("Everything else")), rest)]
+    return [*charged, *(row for row in rows if row.net < 0)]
+
+
+def describe_workload_share(rows: Sequence[MoneyRow], formatter: Formatter) -> Text | None:
+    """Say how much of the total follows from the VMs' memory and disks, if that is most of it."""
+    labels = {formatter.render(_SERVER_PARTS[kind]) for kind in (MemoryModule, Drive)}
+    part = sum(row.net for row in rows if row.label in labels)
+    total = sum(row.net for row in rows)
+    if 2 * part <= total or total <= 0:
+        return None
+    return Text("Memory and drives are {n} % of the price.", n=round(100 * part / total))
 
 
 def _server_parts(group: BillGroup, offer: Offer) -> dict[Text, Decimal]:

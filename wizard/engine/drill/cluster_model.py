@@ -21,6 +21,7 @@ from wizard.model.results.bill import NodeSet
 from wizard.model.results.cabling import CableRun, PortEnd
 from wizard.model.results.design import Design, SiteDesign
 from wizard.model.results.failures import Device, DriveGroups
+from wizard.model.results.location import RING_SITES
 from wizard.model.results.pools import Storage
 from wizard.model.results.switch_numbers import switch_numbers
 from wizard.model.values.rulebook import Rulebook
@@ -370,7 +371,9 @@ class ClusterModel:
                 title = Text("Switch {n} ({networks})", n=numbers[key], networks=self.switch_networks(key))
                 yield Device(key, "switch", title)
         yield from map(cable_device, self.design.cabling)
-        if len(self.sites) > 1:
+        if len(self.sites) == RING_SITES:  # If only one link of a ring is cut, the other two carry its traffic.
+            yield Device("site-link", "site-link", Text("Both links of {site}", site=self.sites[0]))
+        elif len(self.sites) > 1:
             yield Device("site-link", "site-link", Text("Inter-site link"))
 
     def _facility_devices(self) -> Iterator[Device]:

@@ -25,7 +25,7 @@ _FLEET_TITLES = {Text("One site"): Text("One room"), Text("Inter-site link"): _R
 def fleet_devices(model: ClusterModel) -> Iterator[Device]:
     """Yield the devices of a cluster that is part of a fleet."""
     for device in model.devices.values():
-        yield replace(device, title=_ROOM_LINK) if device.what == "site-link" else device
+        yield replace(device, title=_FLEET_TITLES.get(device.title, device.title))
     yield Device(model.wan_link, "site-link", _WAN_LINK)
 
 
@@ -121,7 +121,7 @@ def _network_scenarios(model: ClusterModel, nodes: list[str]) -> Iterator[Failur
             yield Text("One storage controller or path"), pair_keys(f"{model.external_storage}/")[:1]
         yield Text("Both storage controllers or paths"), pair_keys(f"{model.external_storage}/")
     if len(model.sites) > 1:
-        yield Text("Inter-site link"), ("site-link",)
+        yield model.devices["site-link"].title, ("site-link",)
 
 
 def _machine_scenarios(model: ClusterModel, nodes: list[str], *, are_alike: bool) -> Iterator[FailureScenario]:

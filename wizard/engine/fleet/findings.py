@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 
+from wizard.engine.availability.site_recovery import accepts_manual_failover
 from wizard.engine.calculation.ledger import Ledger
 from wizard.engine.network.port_findings import LAN_PORT_KEYS
 from wizard.engine.requirements.cluster_requests import ClusterRequest
@@ -80,7 +81,7 @@ def _describe_failover(sites: Sequence[SiteDesign], context: Context) -> Finding
     answers = context.answers
     key = "fleet.failover/none"
     text = Text("There is no automatic failover between sites.")
-    is_missed = answers.survive_site_loss
+    is_missed = answers.survive_site_loss and not accepts_manual_failover(context)
     if any(site.design.recovery.site_loss_survived for site in sites):
         key = "fleet.failover/rooms-only"
         text = Text(

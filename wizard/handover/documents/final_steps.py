@@ -16,6 +16,7 @@ from wizard.model.delivery.as_built import (
     STATUS_COMMAND,
 )
 from wizard.model.delivery.handover import HandoverPlan, Installation, Machine
+from wizard.model.results.location import RING_SITES
 from wizard.model.values.text import Text
 from wizard.model.values.units import GIB, MIB, ceil_div
 
@@ -296,6 +297,8 @@ def failure_test_step(cluster: Installation) -> RunbookStep:
             actions.append(Text("Once everything is healthy again, repeat with all nodes in its site or rack."))
     if cluster.tie_breaker is not None:
         actions.append(_SITE_SPLIT_TEST if cluster.qdevice is not None else _SITE_ROUTE_TEST)
+    if len(design.rooms) == RING_SITES:
+        actions.append(Text("Then cut each of the three links between the sites in turn: nothing may stop."))
     actions.append(Text("Finally, delete the test VM with any HA entry and rule."))
     return RunbookStep(
         Text("Test failure scenarios"), actions, expected, [run_on(first, "pvecm status", "ha-manager status")]

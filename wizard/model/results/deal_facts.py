@@ -7,6 +7,7 @@ from dataclasses import dataclass
 from typing import Literal, NamedTuple, get_args
 
 from wizard.model.inputs.project import Project
+from wizard.model.labels.site_phrases import are_rooms
 from wizard.model.parts.standby import Standby
 from wizard.model.results.backup_facts import BackupFacts, backup_facts
 from wizard.model.results.design import Design, SiteDesign
@@ -108,6 +109,11 @@ class DealFacts:
     def has_failover(self) -> bool:
         """Whether another node or site takes over any VM."""
         return bool(self.failovers) or any(group.failure.has_reserve for group in self.server_failures)
+
+    @property
+    def is_in_rooms(self) -> bool:
+        """Whether the only cluster spans rooms, which the texts then do not call sites."""
+        return self.layout == "rooms" and are_rooms(self.main_site.cluster.design.rooms)
 
     @property
     def needs_manager(self) -> bool:

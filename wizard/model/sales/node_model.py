@@ -16,6 +16,8 @@ class NodeModel:
     count: int
     allows_equal: bool = False
     """Whether the item is a class of servers, so that an equal model may be delivered."""
+    manufacturer: str = ""
+    """Empty for such a class, and for a server without a brand."""
 
     @property
     def label(self) -> Text:

@@ -6,7 +6,10 @@ from typing import NamedTuple
 
 from wizard.model.inputs.project import Project
 from wizard.model.inputs.site_settings import with_site_settings_in_groups
+from wizard.model.inputs.workload import GuestGroup
+from wizard.model.labels.site_phrases import ASSUMED_VMS_NAMES
 from wizard.model.sales.offer import Offer
+from wizard.model.values.text import Text
 
 
 class VmCounts(NamedTuple):
@@ -36,3 +39,21 @@ def count_left_out(project: Project) -> int:
     if project.inventory is None or not project.uses_inventory:
         return 0
     return project.inventory.count_left_out(project.workload.groups)
+
+
+def assumed_branch_group(project: Project) -> GuestGroup | None:
+    """Return the VMs that were assumed for a number of branches, until the user gives them a name."""
+    groups = (group for group in project.workload.groups if group.site and group.name in ASSUMED_VMS_NAMES)
+    return next(groups, None)
+
+
+def describe_assumed_branches(project: Project) -> Text | None:
+    """Return that assumption with its sizes."""
+    group = assumed_branch_group(project)
+    if group is None:
+        return None
+    text = Text(
+        "At each branch, we assume {n:VM|VMs} with {vcpus:vCPU|vCPUs}, {memory:size} of memory and {disk:size} of "
+        "disk each. Check this before ordering."
+    )
+    return text.filled(n=group.count, vcpus=group.vcpus, memory=group.memory, disk=group.disk)

@@ -29,6 +29,12 @@ _FOR_ABOUT = _Wording(
     Text("for about {n:hour|hours}"),
     Text("for about {n:minute|minutes}"),
 )
+_BARE = _Wording(Text("{n:day|days}"), Text("1 day"), Text("{n:hour|hours}"), Text("{n:minute|minutes}"))
+
+
+def rounded_duration(minutes: Fraction | int) -> Text:
+    """Return a rounded duration for a column whose head says that it is estimated."""
+    return _describe(minutes, _BARE)
 
 
 def approximate_duration(minutes: Fraction | int) -> Text:

@@ -133,7 +133,7 @@ def _details(estimates: Sequence[OfferLine], offer: Offer) -> Iterator[Text]:
     if estimates:
         yield _describe_estimates(estimates, offer)
         yield from _describe_amounts(estimates)
-        yield Text("If you answer no, the estimate stays until a quote or a price for the whole server replaces it.")
+        yield Text("If you answer no, the estimate stays. If you then price a whole server, we ask again.")
     if offer.particulars.warranty:
         yield Text("{label}: {text}", label=Text("Warranty"), text=offer.particulars.warranty)
     yield from group_remarks_by_reason(remark for remark in offer.remarks if remark.kind == "unconfirmed-scope")

@@ -26,10 +26,10 @@ def describe_hardware_prices(offer: Offer) -> Text | None:
     if not examples.is_mixed:
         return Text("Example prices from {day:month}", day=examples.month)
     if count := count_example_prices(grid_rows(offer), has_example_rate=False):
-        text = Text("Yours, except for {n:item|items} at example prices from {day:month}")
+        text = Text("Example prices from {day:month} for {n:item|items}")
         return text.filled(n=count, day=examples.month)
     # A server's cables and options do not mark its row.
-    return Text("Yours, except for accessories at example prices from {day:month}", day=examples.month)
+    return Text("Example prices from {day:month} for accessories", day=examples.month)
 
 
 def describe_accessories(offer: Offer) -> Text:
@@ -55,4 +55,6 @@ def describe_subscription_prices(offer: Offer) -> Text | None:
     last_day = min((price.valid_until for price in bundled_subscription_prices(offer)), default=None)
     if last_day is None:
         return None
+    if last_day < offer.valid_until:
+        return Text("List prices, which end on {day:date}, before this offer", day=last_day)
     return Text("List prices, valid until {day:date}", day=last_day)

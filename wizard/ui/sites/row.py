@@ -14,12 +14,17 @@ from wizard.choices.sites.site_choices import LAYOUT_TITLES, ROWS_BY_LAYOUT, Row
 from wizard.choices.sites.site_rows import ROW_TITLES, describe_other_changes, site_row, title_without_design
 from wizard.model.values.text import Text
 from wizard.ui.runtime.exception_guard import guard_exceptions
-from wizard.ui.text.i18n import localise
+from wizard.ui.text.i18n import localise, wrap_tooltip
 from wizard.ui.text.screen_reader import set_accessible_description
 from wizard.ui.widgets.base import create_label, set_checked_silently, set_style_property, show_text
 
-FIGURE_TITLES: Final = (Text("Nodes"), Text("Data loss (RPO)"), Text("Recovery (RTO)"), Text("Bandwidth required"))
-_COLUMN_WEIGHTS: Final = (142, 50, 88, 144, 88, 84)
+FIGURE_TITLES: Final = (
+    Text("Nodes"),
+    Text("Data loss (RPO), at most"),
+    Text("Recovery (RTO), estimated"),
+    Text("Bandwidth required"),
+)
+_COLUMN_WEIGHTS: Final = (142, 62, 104, 112, 88, 84)
 _PRICE_COLUMN: Final = len(_COLUMN_WEIGHTS)
 _RADIO_WIDTH: Final = 24
 
@@ -68,10 +73,8 @@ class SiteRowView(QFrame):
         self.cells = [add_cell(grid, 0, column, role) for column, role in enumerate(roles, start=1)]
         self.remarks = [add_cell(grid, 1, column, "caption") for column in range(1, len(roles) + 1)]
         self.obstacle = add_cell(grid, 0, 3, "quiet", span=4)
-        # The note needs no price, so it does not push the next row down when that arrives.
-        self.note = add_cell(grid, 2, 1, "caption", span=len(roles))
-        show_text(self.note, localise(PAIR_NOTE) if key == "pair" else "")
-        self.side_changes = add_cell(grid, 3, 1, "caption", span=len(roles))
+        self.setToolTip(wrap_tooltip(localise(PAIR_NOTE)) if key == "pair" else "")
+        self.side_changes = add_cell(grid, 2, 1, "caption", span=len(roles))
         self.cells[0].setText(localise(ROW_TITLES[key]))
         self.show_pending()
 
@@ -112,7 +115,8 @@ class SiteRowView(QFrame):
         self.radio.setAccessibleName(f"{localise(LAYOUT_TITLES[layout])}: {self.cells[0].text()}")
         figures = zip((*FIGURE_TITLES, Text("Price")), self.cells[1:], strict=True)
         texts = [f"{localise(title)}: {label.text()}" for title, label in figures if label.text()]
-        texts += (label.text() for label in (*self.remarks, self.obstacle, self.note, self.side_changes))
+        texts += (label.text() for label in (*self.remarks, self.obstacle, self.side_changes))
+        texts.append(self.toolTip())
         set_accessible_description(self.radio, ", ".join(filter(None, texts)))
 
     @guard_exceptions

@@ -40,7 +40,7 @@ from wizard.documents.offer.phrases.plain_language import (
 )
 from wizard.documents.offer.source import DocumentSource
 from wizard.documents.offer.summary.notices import blocker_notes, missed_requirement_notes
-from wizard.documents.offer.summary.picture import picture_blocks
+from wizard.documents.offer.summary.picture import front_picture_blocks
 from wizard.documents.offer.technical.existing_servers import describe_existing_verdict
 from wizard.documents.offer.technical.failure_table import failure_table_blocks
 from wizard.documents.offer.technical.prerequisites import prerequisite_blocks
@@ -65,8 +65,7 @@ def report_first_page(source: DocumentSource, crowding: Crowding) -> Iterator[Bl
     yield from blocker_notes(source)
     yield from missed_requirement_notes(source)
     yield Paragraph(" ".join((*map(render, _describe_design(source)), *describe_existing_verdict(source))), "lead")
-    if Crowding.PICTURE_IN_SIZING not in crowding:
-        yield from picture_blocks(source)
+    yield from front_picture_blocks(source, crowding)
     yield estimated_price_box(source)
     if offer.price_estimate.has_old_prices:
         yield Paragraph(render(offer.price_estimate.describe(offer.years)), "strong")

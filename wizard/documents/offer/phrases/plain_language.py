@@ -170,6 +170,8 @@ def describe_site_link(design: Design) -> Text | None:
     links = [link for location in design.locations for link in location.links if link.purpose == "cluster"]
     if cluster_mbps := max((link.mbps_needed or 0 for link in links), default=0):
         gbps = Fraction(cluster_mbps * MB, GB)
+        if any(link.is_in_ring for link in links):
+            return Text("At least {gbps:number} Gbit/s, over a ring of three separate cable routes", gbps=gbps)
         return Text("At least {gbps:number} Gbit/s, over two separate cable routes", gbps=gbps)
     if links:
         return Text("A fast link, over two separate cable routes")

@@ -13,7 +13,7 @@ from wizard.model.results.existing import has_ended
 from wizard.model.results.findings import THIN_VOLUMES_KEY
 from wizard.model.sales.offer import Offer
 from wizard.model.sales.quantity_rules import count_vms
-from wizard.model.sales.vm_counts import vm_counts
+from wizard.model.sales.vm_counts import assumed_branch_group, vm_counts
 from wizard.model.values.text import Text
 
 _SUFFICIENT_UNTIL: Final = {
@@ -70,6 +70,8 @@ def describe_system(facts: DealFacts) -> Text:
         target = Text("{n:Proxmox VE server|Proxmox VE servers} at {sites:site|sites}")
     elif facts.layout == "rooms":
         target = Text("a Proxmox VE cluster of {n:server|servers} (nodes) across {sites:site|sites}")
+        if facts.is_in_rooms:
+            target = Text("a Proxmox VE cluster of {n:server|servers} (nodes) in {sites:room|rooms}")
     elif facts.layout == "server":
         target = Text("one Proxmox VE server")
     else:
@@ -94,6 +96,8 @@ def describe_other_vms(offer: Offer) -> Iterator[Text]:
     project = offer.project
     counts = vm_counts(offer)
     yield from describe_earlier_sale(offer)
+    if (assumed := assumed_branch_group(project)) is not None:
+        yield Text("We assume {n:VM|VMs} at each branch.", n=assumed.count)
     if counts.powered_off:
         yield Text("{n:more VM stays|more VMs stay} powered off, and only the disks are counted.", n=counts.powered_off)
     if counts.left_out and project.existing.sold_with is None:  # The migration was part of the earlier sale.
@@ -117,6 +121,15 @@ def describe_lifetime(offer: Offer, facts: DealFacts) -> Iterator[Text]:
         yield Text("With the planned growth, {limit}, and {following}.", limit=limits[0], following=limits[1])
     if limits and offer.design.array_expansion_bytes:
         yield Text("That is without the further storage.")
+
+
+def describe_first_limit(offer: Offer, facts: DealFacts) -> Text | None:
+    """Return until when everything suffices, if that day is still ahead."""
+    limits = (facts.limits.backup, facts.limits.servers)
+    days = [limit.until for limit in limits if limit is not None and limit.until is not None]
+    if not days or has_ended(offer.lasts_until, offer.date):
+        return None
+    return Text("Enough until {day:month} at the planned growth.", day=min(days))
 
 
 def _describe_limits(facts: DealFacts) -> Iterator[Text]:

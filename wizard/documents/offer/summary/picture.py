@@ -8,10 +8,9 @@ from wizard.documents.blocks import Block, Figure
 from wizard.documents.drawings.scene import scaled_scene
 from wizard.documents.drawings.system.canvas import WIDTH, Detail
 from wizard.documents.drawings.system.picture import View, design_picture
+from wizard.documents.offer.crowding import Crowding
 from wizard.documents.offer.source import DocumentSource
-from wizard.documents.offer.summary.key_facts import describe_node_models
 from wizard.documents.page_theme import TEXT_WIDTH
-from wizard.model.values.text import Text
 
 
 def picture_blocks(source: DocumentSource, detail: Detail | None = None) -> Iterator[Block]:
@@ -28,15 +27,14 @@ def picture_blocks(source: DocumentSource, detail: Detail | None = None) -> Iter
         has_captions=has_captions,
         is_plain=source.is_report,
         has_containers=bool(source.facts.guests.containers) and not source.is_report,
-        node_models=_models_for_captions(source),
+        node_models={model.part: model.label for model in source.offer.node_models},
     )
     picture = design_picture(source.offer.design, source.formatter, source.measure, view)
     if picture.scene.shapes:
         yield Figure(scaled_scene(picture.scene, TEXT_WIDTH / WIDTH), "", picture.description)
 
 
-def _models_for_captions(source: DocumentSource) -> dict[str, Text]:
-    """Return the names of the nodes' models by part, unless the first key fact has them."""
-    if describe_node_models(source.offer, source.facts) is not None:
-        return {}
-    return {model.part: model.label for model in source.offer.node_models}
+def front_picture_blocks(source: DocumentSource, crowding: Crowding) -> Iterator[Block]:
+    """Yield the picture of page 1 in the size that the page has room for."""
+    if Crowding.NO_PICTURE not in crowding:
+        yield from picture_blocks(source, "low" if Crowding.LOW_PICTURE in crowding else None)

@@ -18,7 +18,8 @@ from wizard.documents.offer.source import DocumentSource
 from wizard.documents.wording.formatting import truncate_line
 from wizard.documents.wording.ups import describe_power_cut
 from wizard.model.labels.names import abbreviate_names, join_texts, join_with_and, unchecked_backup_notice
-from wizard.model.results.backup import describe_provider_restore
+from wizard.model.labels.site_phrases import are_rooms
+from wizard.model.results.backup import describe_offsite_restore
 from wizard.model.results.backup_coverage import describe_vms_without_backup
 from wizard.model.results.deal_facts import DealFacts, FailureGroup
 from wizard.model.results.design import Design, SiteDesign
@@ -121,7 +122,7 @@ def _hardware_scenarios(offer: Offer, facts: DealFacts) -> Iterator[FailureScena
     yield from _single_point_scenarios(offer.sized)
     event = Text("The power fails")
     if facts.survives_any_site:
-        event = Text("The power fails at all sites")
+        event = Text("The power fails in all rooms") if facts.is_in_rooms else Text("The power fails at all sites")
     elif any(failover.rooms for failover in facts.failovers):
         event = Text("The power fails at another site")
     yield _power_scenario(offer, event)
@@ -239,6 +240,8 @@ def _site_failover_scenarios(facts: DealFacts) -> Iterator[FailureScenario]:
         if failover.rooms:
             rooms = tuple(truncate_line(room, _MAX_SITE_NAME_LENGTH) for room in failover.rooms)
             takeover = Text("Another of these sites takes over after {time}.", time=time)
+            if are_rooms(failover.rooms):
+                takeover = Text("Another room takes over after {time}.", time=time)
             room_fails = Text("{site} fails", site=describe_either_room(rooms))
             yield FailureScenario(WORK_CONTINUES, room_fails, (takeover, lost))
             # The cluster survives the loss of one room, so a further failover is for the loss of all of them.
@@ -248,6 +251,9 @@ def _site_failover_scenarios(facts: DealFacts) -> Iterator[FailureScenario]:
                 event = Text("{sites} fail together, or another site", sites=together)
         elif failover.is_automatic or facts.standby is None:
             takeover = Text("Another site takes over after {time}.", time=time)
+            if facts.is_in_rooms:
+                event = Text("A whole room fails")
+                takeover = Text("Another room takes over after {time}.", time=time)
             yield FailureScenario(WORK_CONTINUES, event, (takeover, lost))
         else:
             if len(facts.failovers) == 1 and takes_over_main_site_only(facts):
@@ -311,7 +317,7 @@ def _describe_lost_site(facts: DealFacts, loss: SiteLoss) -> Iterator[Text]:
         case "backups-lost":
             yield Text("Both data and backups are lost.")
     if loss.outcome == "restore" and not facts.failovers:
-        yield from filter(None, [describe_provider_restore(facts.backup.link)])
+        yield from filter(None, [describe_offsite_restore(facts.backup.link)])
     if loss.lost_minutes is not None and slow_link is None:
         yield describe_lost_work(loss.lost_minutes)
 

@@ -123,7 +123,7 @@ class RevisionsRow(SubjectRow):
 
     def find_actions(self, state: RowState) -> Iterator[QuickAnswer]:
         sent = self.session.project.revisions[-1]
-        if sent.outcome is not None:
+        if sent.outcome is not None or self._has_changes:  # Beside a draft, they would seem to be about that.
             return
         for outcome, text in _OUTCOMES.items():
             record = partial(with_revision_outcome, label=sent.label, outcome=outcome)

@@ -149,7 +149,7 @@ def _revision_columns(today: Callable[[], date]) -> tuple[RecordColumn[Revision]
         RecordColumn(
             Text("Total, net"),
             lambda revision: f"{i18n.current_language().money(revision.total_net)} {revision.currency}",
-            150,
+            120,
             numeric=True,
         ),
     )

@@ -101,7 +101,7 @@ class RowForm(LinkedSection):
     def _place(self) -> None:
         """Open below the row. If there is no room, cover the row and repeat its name."""
         column = not_none(self.parentWidget())
-        width = column.width() - _INDENT - SCROLL_BAR_WIDTH - 6
+        width = column.width() - _INDENT - 6
         inner_width = width - _PADDING - SCROLL_BAR_WIDTH - 4
         inner = self._inner
         content_height = inner.heightForWidth(inner_width) if inner.hasHeightForWidth() else inner.sizeHint().height()

@@ -29,17 +29,17 @@ from wizard.ui.runtime.exception_guard import guard_exceptions
 from wizard.ui.runtime.scheduler import WorkSteps
 from wizard.ui.state import step_status
 from wizard.ui.state.session import Session
-from wizard.ui.text.i18n import localise, tr
+from wizard.ui.text.i18n import tr
 from wizard.ui.theme import SCROLL_BAR_WIDTH
 from wizard.ui.widgets.base import set_button_text
-from wizard.ui.widgets.scroll import ScrollColumn, lay_out_now
+from wizard.ui.widgets.scroll import lay_out_now
 from wizard.ui.widgets.tab_order import set_visual_tab_order
 
 if TYPE_CHECKING:
     from wizard.tender.bid.bid_files import BidBundle
     from wizard.ui.files.exports import ExportController
 
-_LEFT_WIDTH: Final = 526
+_LEFT_WIDTH: Final = 516
 _STACKED_HEIGHT: Final = 580
 _MAX_TENDER_REASONS: Final = 3
 
@@ -72,24 +72,17 @@ class DocumentsTab(OfferTab):
         """Placed by the project view, below the page."""
         self.footer.setParent(self)
         self.footer.hide()
-        content = QWidget()
-        cards = QVBoxLayout(content)
-        cards.setContentsMargins(0, 0, 0, 0)
-        cards.setSpacing(0)
-        cards.addWidget(self.card)
-        self.cards = ScrollColumn(_LEFT_WIDTH)
-        self.cards.setAccessibleName(localise(self.title))
-        self.cards.setWidget(content)
         self._left = QWidget()
+        self._left.setMinimumWidth(_LEFT_WIDTH)
         left = QVBoxLayout(self._left)
         left.setContentsMargins(0, 0, 0, 0)
         left.setSpacing(8)
         left.addWidget(self.tiles)
-        left.addWidget(self.cards, 1)
+        left.addWidget(self.card, 1)
         body = QWidget()
         self._columns = QHBoxLayout(body)
         self._columns.setContentsMargins(0, 0, SCROLL_BAR_WIDTH, 0)
-        self._columns.setSpacing(2)
+        self._columns.setSpacing(12)
         self._columns.addWidget(self._left, 2)
         self._columns.addWidget(self.preview, 3)
         yield body
@@ -97,7 +90,7 @@ class DocumentsTab(OfferTab):
     def build_in_steps(self) -> WorkSteps:
         """Build the rows too."""
         yield from super().build_in_steps()
-        yield from self.card.build_in_steps(self.cards)
+        yield from self.card.build_in_steps()
         self.footer.main_button.clicked.connect(self._on_main_action)
         self.preview.bid_built.connect(self._on_bid_built)
         self.card.prices.gap_check.pricer.priced.connect(self._go_on_finalising)
@@ -165,7 +158,7 @@ class DocumentsTab(OfferTab):
         self._show_rows()
         if was_draft and self._offer is not None and not self._offer.draft:
             lay_out_now(self.card.revisions)
-            self.cards.ensureWidgetVisible(self.card.revisions)
+            self.card.list.ensureWidgetVisible(self.card.revisions)
         self.preview.setVisible(displayed is not None)
         self.preview.refresh()
         yield

@@ -40,8 +40,8 @@ class WarrantyRow(SubjectRow):
         self._field = create_line_field(session, "offer.warranty").without_label()
         self._inline_field = create_line_field(session, "offer.warranty").without_label()
         self._inline_field.setFixedSize(_INLINE_FIELD_WIDTH, 32)
-        self._inline_field.edit.returnPressed.connect(self.form.button.setFocus)
-        # The focus has moved on only after this signal.
+        # Both wait for the end of the key press, which would otherwise also press the row.
+        self._inline_field.edit.returnPressed.connect(self.form.button.setFocus, Qt.ConnectionType.QueuedConnection)
         self._inline_field.edit.editingFinished.connect(self.show_answers, Qt.ConnectionType.QueuedConnection)
         self.head.addWidget(self._inline_field, 0, Qt.AlignmentFlag.AlignVCenter)
         self._remember = RememberDetails(session, "remember-warranty")
