@@ -40,8 +40,9 @@ def test_a_budget_that_is_met_has_no_ways():
 
 @pytest.mark.slow
 def test_a_hopeless_budget_says_so():
-    (line,) = describe_ways_out(deal_of(5, budget__net=1_000).pricer)
-    assert str(line) == "We found no design within this budget."
+    verdict, *compromises = describe_ways_out(deal_of(5, budget__net=1_000).pricer)
+    assert str(verdict).replace("\xa0", " ").startswith("No design fits 1,000 EUR. The cheapest costs")
+    assert compromises
 
 
 @pytest.mark.slow

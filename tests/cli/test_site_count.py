@@ -1,5 +1,7 @@
 """``--sites N`` and ``--branches N``."""
 
+from itertools import pairwise
+
 import pytest
 
 from tests.support.days import DAY
@@ -38,7 +40,7 @@ def test_a_number_of_sites_is_a_core_and_branches(vms, tmp_path, flags, sites):
 def test_each_reading_costs_what_its_flags_give(vms, capsys):
     assert main(["size", *vms, "--brief", "--sites", "4"]) == 0
     lines = capsys.readouterr().out.split("Designs for 4 sites")[1].splitlines()
-    readings = {flags: priced for flags, priced in zip(lines, lines[1:], strict=False) if "--sites" in flags}
+    readings = {flags: priced for flags, priced in pairwise(lines) if "--sites" in flags}
     assert len(readings) == 5
     for flags, priced in readings.items():
         assert main(["size", *vms, "--brief", *flags.split()]) == 0

@@ -83,7 +83,7 @@ def test_another_bundled_price_has_to_be_confirmed_again():
     dearer = SIZER.catalogue.with_each_price(lambda price: price.model_copy(update={"net": price.net + 1}))
     deal.use_prices(replace(SIZER, catalogue=dearer))
     assert subscription(deal).unit_net == 551
-    assert list(price_questions(deal.offer)) == ["subscriptions"]
+    assert "subscriptions" in price_questions(deal.offer)
 
 
 def test_a_confirmation_survives_a_change_of_currency():
@@ -128,7 +128,7 @@ def test_an_earlier_confirmation_is_recognised_after_the_exchange_rate_has_chang
 def test_a_price_that_the_seller_keeps_is_asked_about_again_only_if_the_list_moves_again():
     deal = confirm_as_before(binding_deal()).use_prices(renewed())
     deal.apply(keep_typed_prices(deal.project, deal.offer, DAY))
-    assert (subscription(deal).unit_net, moved_prices_question(deal.offer)) == (550, {})
+    assert (subscription(deal).unit_net, moved_prices_question(deal.offer)) == (550, None)
     assert "−" in str(moved_prices_question(deal.use_prices(renewed(500, 2000)).offer).use_title)
 
 

@@ -2,6 +2,7 @@
 
 import random
 from decimal import Decimal
+from functools import partial
 
 import pytest
 
@@ -16,7 +17,7 @@ from wizard.documents.offer.commercial.bill_overview import overview_table
 from wizard.documents.offer.document import offer_document, offer_source
 from wizard.documents.offer.summary.front_facts import describe_further_facts, front_facts
 from wizard.documents.offer.summary.key_facts import key_facts
-from wizard.documents.pdf.document import fits_first_page, render_pdf
+from wizard.documents.pdf.document import _fits_first_page, load_brand_style, render_pdf
 from wizard.documents.wording.formatting import Formatter
 from wizard.model.values.text import ENGLISH
 from wizard.persistence.languages import language
@@ -49,14 +50,15 @@ def seeded_deal(seed, locale):
 def test_page_one_has_its_picture_its_total_and_rows_that_add_up(seed):
     locale = language("de" if seed % 4 < 2 else "en")
     offer = seeded_deal(seed, locale).offer
-    document = offer_document(offer, locale, edition="offer" if seed % 3 == 0 else "bill", fits=fits_first_page)
+    fits = partial(_fits_first_page, locale, load_brand_style(None))
+    document = offer_document(offer, locale, edition="offer" if seed % 3 == 0 else "bill", fits=fits)
     figure = next(block for block in flatten(document.blocks) if isinstance(block, Figure))
     (facts,) = [block for block in document.blocks if isinstance(block, KeyFigures) and block.are_statements]
     page = "".join(pdf_pages(render_pdf(document))[0].split())
     assert len(facts.figures) <= 4
     assert "".join(labels_of(figure.scene)[-1].text.split()) in page, "the picture's last label"
     assert "".join(Formatter(locale, offer.currency).money(offer.total_net).split()) in page
-    rows = [row for row in overview_table(offer_source(offer, locale)).rows if row.kind == "item"]
+    rows = [row for row in overview_table(offer_source(offer, locale)).rows if row.role == "body"]
     once, yearly = (sum(cell for row in rows if isinstance(cell := row.cells[n], Decimal)) for n in (2, 3))
     assert once + offer.years * yearly == offer.total_net
     assert len({row.cells[0] for row in rows}) == len(rows)

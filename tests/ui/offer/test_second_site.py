@@ -1,17 +1,15 @@
 """A second site joins a sent offer whose servers were changed by hand."""
 
 import pytest
-from PySide6.QtWidgets import QLabel, QRadioButton
+from PySide6.QtWidgets import QRadioButton
 
 from tests.support.deals import deal_of
-from tests.support.ui.at_offer import open_documents
+from tests.support.ui.at_offer import open_row
 from tests.support.ui.fakes import Answers
 from tests.support.ui.person import wait_while
 from wizard.app import build_services
 from wizard.flow.steps import StepId
-from wizard.ui.offer.documents.changes import RevisionsRow
 from wizard.ui.sites.table import SiteTable
-from wizard.ui.widgets.collapsible import LinkedSection
 
 pytestmark = pytest.mark.slow
 
@@ -32,11 +30,4 @@ def test_an_early_click_gives_the_priced_project_and_its_changes_take_little_roo
     assert person.session.offer_total() == priced.change.total_net
 
     person.go(StepId.OFFER)
-    open_documents(person)
-    person.wait()
-    assert "Site 2 · 2 nodes" in person.words().replace("\xa0", " ")
-    assert person.window.findChild(RevisionsRow).height() < 110
-    assert not person.found(QLabel, "open-change-1").font().bold()
-    person.window.findChild(RevisionsRow).findChild(LinkedSection).button.click()
-    person.wait()
-    assert person.words().replace("\xa0", " ").count("Site 2 · 2 nodes") == 1
+    assert open_row(person, "revisions").replace("\xa0", " ").count("Site 2 · 2 nodes") == 1

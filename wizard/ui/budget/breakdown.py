@@ -72,7 +72,7 @@ class BudgetBreakdown(QWidget):
             text = tr("We found no cheaper design for these requirements.") if answer.is_complete else "…"
             card.add(create_label(text, "quiet", wrap=True))
         elif count := self._describe_minimum(card, minimum):
-            compare = tr("Compare all {n} trade-offs", n=count) if count > _NAMED_TRADE_OFFS else compare
+            compare = tr("Compare all {n:trade-off|trade-offs}", n=count) if count > _NAMED_TRADE_OFFS else compare
         card.body.addStretch(1)
         if minimum is not None and minimum.action is not None and not minimum.is_being_checked:
             button = create_button(localise(minimum.action), name="way-cheapest")

@@ -11,7 +11,7 @@ from wizard.model.sales.offer import Offer
 from wizard.model.values.text import Text
 
 _MAX_FACTS: Final = 4
-_YIELDING_KINDS: Final = ("plain", "servers", "qualified", "count", "own-backup")
+_YIELDING_KINDS: Final = ("plain", "qualified", "count", "servers", "own-backup")
 """In the order in which they leave page 1. The picture and the introduction say much the same."""
 _FAILURE_SUBJECTS: Final = ("node", "site")
 _FAILOVER_KINDS: Final = ("restart", "critical", "manual", "failover", "repair", "rooms", "automatic", "offsite")
