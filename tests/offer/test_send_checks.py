@@ -166,8 +166,8 @@ REMARK_CASES: list[tuple[str, str, Callable[[], Offer], Callable[[], Offer]]] = 
     # --- validity
     (
         "blocker",
-        f"Your price for “{ITEM}” expires on 31 December 2027, but the bid is binding until 1 January 2028. Say why you "
-        "accept that risk.",
+        f"Your price for “{ITEM}” expires on 31 December 2027, but the bid is binding until 1 January 2028. "
+        "Say why you accept that risk.",
         case_with_terms(**TENDER_PAST_EXPIRY),
         case_with_terms(**TENDER),
     ),
