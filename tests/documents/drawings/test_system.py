@@ -197,12 +197,12 @@ def test_no_number_stands_without_a_unit_or_a_label(nodes):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("bandwidth", "label"), [(10, "10 Gbit/s"), (20, "10 Gbit/s"), (40, "25 Gbit/s")])
-def test_the_link_between_rooms_has_the_speed_of_its_ports(bandwidth, label):
+@pytest.mark.parametrize("bandwidth", [10, 40])
+def test_the_link_between_rooms_has_the_needed_bandwidth_whatever_its_ports(bandwidth):
     sites = [{"name": "A"}, {"name": "B"}, {"name": "C", "role": "witness"}]
     link = {"between": ["A", "B"], "gbps": bandwidth, "rtt_ms": 1}
     design = deal_of(
         40, sites=sites, site_links=[link], availability__survive_site_loss=True, availability__rpo_minutes=0
     ).design
     labels = labels_of(picture_of(design).scene)
-    assert labels[labels.index("2 paths") + 1] == label
+    assert labels[labels.index("2 paths") + 1] == "min. 10 Gbit/s"

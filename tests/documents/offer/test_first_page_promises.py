@@ -87,16 +87,21 @@ def test_an_introduction_follows_the_values_of_the_facts(change, subject, monkey
 @pytest.mark.parametrize("vendor", ["Dell", "HPE", "Lenovo", "Supermicro"])
 def test_the_first_fact_names_the_chosen_manufacturer(vendor):
     deal = deal_of(30, preferences__vendor=vendor)
-    assert note_on("vms", deal.offer).startswith(f"They run on {deal.design.node_count} × {vendor} ")
+    assert note_on("vms", deal.offer) == f"They run on {deal.design.node_count} servers from {vendor}."
     assert note_on("vms", deal.send().offer).startswith("They run on")
     assert VERSION in printed(deal)
 
 
 def test_a_model_is_named_only_if_it_is_chosen_or_priced():
     deal = deal_of(80)
+
+    def picture():
+        return str(next(block for block in document_of(deal).blocks if isinstance(block, Figure)))
+
+    assert "Supermicro" not in picture()
+    deal.use_prices(own_price_sizer(1))
+    assert "Supermicro AS-1115CS-TNR or equal" in picture()
     assert note_on("vms", deal.offer) == "They all run in one cluster."
-    priced = deal.use_prices(own_price_sizer(1)).offer
-    assert note_on("vms", priced) == f"They run on {deal.design.node_count} × Supermicro AS-1115CS-TNR or equal."
 
 
 def test_the_caption_names_the_model_if_the_first_fact_has_other_sentences():

@@ -56,7 +56,7 @@ def test_page_one_has_its_picture_its_total_and_rows_that_add_up(seed):
     (facts,) = [block for block in document.blocks if isinstance(block, KeyFigures) and block.are_statements]
     page = "".join(pdf_pages(render_pdf(document))[0].split())
     assert len(facts.figures) <= 4
-    assert "".join(labels_of(figure.scene)[-1].text.split()) in page, "the picture's last label"
+    assert "".join(labels_of(figure.scene)[-1].split()) in page, "the picture's last label"
     assert "".join(Formatter(locale, offer.currency).money(offer.total_net).split()) in page
     rows = [row for row in overview_table(offer_source(offer, locale)).rows if row.role == "body"]
     once, yearly = (sum(cell for row in rows if isinstance(cell := row.cells[n], Decimal)) for n in (2, 3))
@@ -75,6 +75,17 @@ def test_the_drawn_links_are_those_that_the_prerequisites_demand(row, routes, de
     thick = [shape for shape in scene.shapes if isinstance(shape, Line) and shape.width == 3]
     # The link that closes a ring has a gap for its label, and two upright ends.
     assert len(thick) == routes + 3 * (row == "three")
+    (bandwidth,) = {f"{link.mbps_needed // 1000} Gbit/s" for link in links}
+    assert any(label.startswith(("min.", "3 links")) and bandwidth in label for label in labels_of(scene))
+
+
+def test_the_bill_of_three_sites_names_them_all_and_asks_for_routing_around_the_ring():
+    offer = deal_at_sites(40, "three", 2).offer
+    text = str(offer_document(offer, ENGLISH, edition="bill").blocks)
+    assert "your network must carry its traffic over the other two" in text
+    assert "the other two take over" in text
+    assert "(Site 1 + Site 2 + Site 3)" in text
+    assert "and 1 more" not in text
 
 
 def test_nodes_are_one_row_unless_they_are_a_branchs_or_stand_by():

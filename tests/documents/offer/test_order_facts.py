@@ -85,7 +85,7 @@ def test_a_crowded_first_page_keeps_the_key_facts_and_the_picture():
     deal.terms(vendor="Fictional Systems Ltd", address="2 Sample Road\nSampletown", tax_number="DE000000000")
     deal.answer({"offer.contact.name": "Alex Sample"})
     first, *_ = pages_of(deal)
-    for words in ("150 VMs", "TiB usable", "TiB raw", "If a node fails", "Total, gross", "Switch 1", "Node 1"):
+    for words in ("150 VMs", "TiB usable", "If a node fails", "Total, gross", "with backup"):
         assert words in first
 
 

@@ -180,7 +180,7 @@ def test_a_remedy_for_one_site_does_not_change_the_others():
 
 
 def test_the_opening_counts_the_vms_that_the_standby_site_lacks():
-    assert "takes over 20 of 30 VMs" in repr(list(introduction_blocks(offer_source(offer_of("partial"), ENGLISH))))
+    assert "20 of 30 VMs can run again" in repr(list(introduction_blocks(offer_source(offer_of("partial"), ENGLISH))))
 
 
 @pytest.mark.parametrize(("vms", "event"), [(12, "A drive fails"), (200, "A drive or a switch fails")])

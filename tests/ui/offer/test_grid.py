@@ -12,10 +12,12 @@ from tests.support.prices.partner_files import partner_project
 from tests.support.ui.at_offer import click_tab, enter_company, open_documents
 from tests.support.ui.offer_page import add_item, edit_cell, items_tab, select_item, show_offer_page, total_text
 from tests.support.ui.offer_totals import open_totals
+from wizard.choices.sites.site_choices import row_change
 from wizard.flow.sizing import own_sizer
 from wizard.model.inputs.answers import with_answers
+from wizard.model.results.line_keys import base_key
 from wizard.model.values.faults import InputFault
-from wizard.model.values.text import Text
+from wizard.model.values.text import ENGLISH, Text
 from wizard.ui.offer.items.grid_model import COLUMN_NUMBERS
 
 pytestmark = pytest.mark.slow
@@ -60,6 +62,20 @@ def test_enter_leads_through_the_example_prices_and_the_hardware_stays(person, t
     assert [(row.price, row.is_example) for row in tab.model.top_rows] == [(price, False) for price in prices]
     assert not tab.examples_button.isVisible()
     assert person.session.make_offer().design.configuration == hardware
+
+
+def test_enter_skips_the_same_server_at_another_site(person, tab):
+    deal = deal_of(12)
+    deal.apply(row_change("pair", ENGLISH).apply(deal.project))
+    show_offer_page(person, deal.project)
+    keys = [base_key(row.key) for row in tab.model.top_rows]
+    hardware = dict.fromkeys(key for key in keys if not key.startswith("subscriptions/"))
+    prices = {key: Decimal(1000 + number) for number, key in enumerate(hardware)}
+    select(tab, 0, "unit_net")
+    type_values(person, *(f"{price:.2f}" for price in prices.values()))
+    entered = [(key, row.price) for key, row in zip(keys, tab.model.top_rows, strict=True) if key in prices]
+    assert len(entered) > len(prices)
+    assert set(entered) == set(prices.items())
 
 
 def test_a_server_opens_into_its_parts(person, tab):

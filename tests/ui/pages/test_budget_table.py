@@ -15,7 +15,7 @@ pytestmark = pytest.mark.slow
 
 @pytest.fixture
 def view(person):
-    person.session.open(with_budget(deal_of(23), 62).project, None)
+    person.session.open(with_budget(deal_of(23), 85).project, None)
     person.window.resize(1280, 720)
     person.window.show_project(StepId.BUDGET)
     person.wait()
@@ -78,3 +78,16 @@ def test_the_focus_returns_after_a_rebuild_and_a_click_gives_the_shown_total(per
     wait_until_priced(person, view)
     assert person.session.offer_total() == total
     assert view.isAncestorOf(person.focus()) or person.focus() is view
+
+
+def test_the_minimum_names_its_trade_offs_before_a_far_too_low_budget_is_raised(person, view):
+    person.session.open(with_budget(deal_of(23), 20).project, None)
+    person.window.show_project(StepId.BUDGET)
+    wait_until_priced(person, view)
+    minimum = next(card for card in view.pricer.prices.cards if card.change.key == "cheapest")
+    asked = []
+    person.session.confirm = lambda title, lines, action: asked.extend(lines)
+    person.click(next(button for button in view.table.buttons if button.objectName() == "way-cheapest"))
+    assert f"with {len(asked) - 1} trade-offs. {asked[0]}" in person.words(view)
+    assert asked[-1].startswith("The budget is raised to")
+    assert person.session.assessment.offer_total_net != minimum.change.total_net

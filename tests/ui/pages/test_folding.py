@@ -59,4 +59,4 @@ def test_the_offer_keeps_its_tab_and_starts_at_its_first_input(open_window):
     person.open_document()
     person.go(StepId.BUDGET)
     person.go(StepId.OFFER)
-    assert person.focus() is person.line("customer.name")
+    assert person.focus().objectName() == "row-customer"

@@ -58,12 +58,12 @@ def test_a_standby_site_is_chosen_by_keyboard_and_undone_in_one_step(open_window
 
 def test_rooms_say_what_a_change_removes(open_window):
     person = open_sites(open_window, sites.two_rooms())
-    person.choose("sites.rooms", "three")
+    rows = person.window.view.stack.currentWidget().choice.rows
+    person.click(rows["three"].radio)
     assert [site.role for site in person.session.project.sites] == ["data"] * 3
     person.click(person.field("sites.standby").checkbox)
     person.click(person.found(QCheckBox, "layout-branches"))
-    rows = person.window.view.stack.currentWidget().choice.rows
-    assert [key for key, row in rows.items() if row.radio.isChecked()] == ["daily", "rooms"]
+    assert [key for key, row in rows.items() if row.radio.isChecked()] == ["daily", "three"]
     person.click(person.field("sites.standby").checkbox)
     person.click(rows["daily"].radio)
     assert sorted(site.role for site in person.session.project.sites) == ["branch", "data", "standby"]

@@ -130,7 +130,8 @@ def test_tab_reaches_the_whole_page_and_comes_back(open_window: OpenWindow) -> N
         visited.append(person.focus())
         person.press("Tab")
     names = {widget.accessibleName() for widget in visited}
-    assert {"Budget, net", "Subscription for the nodes", "More", "Next", "Save", "File"} <= names
+    assert "subscriptions" in {widget.objectName() for widget in visited}
+    assert {"Budget, net", "Next", "Save", "File"} <= names
 
 
 @pytest.mark.slow

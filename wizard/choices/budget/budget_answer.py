@@ -56,7 +56,7 @@ class BudgetCard:
     answers: tuple[Text, ...] = ()
     """The requirements that it changes."""
     consequences: tuple[Text, ...] = ()
-    """Whole sentences on an option that changes requirements, to be read before it is applied."""
+    """Whole sentences on what an option changes, to be read before it is applied."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -312,7 +312,7 @@ def _card(pricer: ChangePricer, way: BudgetWay, action: Text | None) -> BudgetCa
     hints = tuple(suggest_ha_for_some(way.change, pricer.project))
     sentences = list(describe_consequences(way, pricer.project, offered)) if way.answers else []
     budget = None if way.change.assessment is None else way.change.assessment.budget_net
-    if way.answers and budget is not None and budget != pricer.assessment.budget_net:
+    if budget is not None and budget > (pricer.assessment.budget_net or budget):
         text = Text("The budget is raised to {budget:estimate} {currency}.")
         sentences.append(text.filled(budget=budget, currency=pricer.assessment.currency))
     return BudgetCard(way.change, action, conditions, hints, answers=way.answers, consequences=tuple(sentences))

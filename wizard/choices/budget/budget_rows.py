@@ -11,6 +11,7 @@ from wizard.flow.outcome import main_site_design
 from wizard.model.labels.names import join_texts
 from wizard.model.results.assessment import Assessment
 from wizard.model.results.design_names import design_headline
+from wizard.model.results.trade_offs import list_trade_offs
 from wizard.model.values.text import Text
 
 _MAX_COLUMNS: Final = 5
@@ -49,12 +50,24 @@ def _list_conditions(card: BudgetCard) -> Cell:
     return (*conditions, *map(Line, card.hints))
 
 
+def trade_offs_of_card(card: BudgetCard) -> list[Text]:
+    """Return what an option gives up, the gravest first."""
+    change = card.change
+    assert change.design is not None
+    assert change.assessment is not None
+    return [*list_trade_offs(change.design, change.assessment.budget_relaxation, gravest_first=True), *card.conditions]
+
+
 def describe_briefly(card: BudgetCard) -> tuple[Text, bool]:
     """Return an option in one line, and whether that line names a risk."""
     design = card.change.design
     assert design is not None
     if not card.answers:
-        return design_headline(design), False
+        trade_offs = [] if card.action is None or card.is_being_checked else trade_offs_of_card(card)
+        if not trade_offs:
+            return design_headline(design), False
+        text = Text("{design}, with {n:trade-off|trade-offs}. {gravest:title}")
+        return text.filled(design=design_headline(design), n=len(trade_offs), gravest=trade_offs[0]), False
     if design.has_nodes and main_site_design(design).node_count == 1:
         return Text("If a server fails: {effect}", effect=describe_outage(design)), True
     return join_texts(card.answers, "; "), False

@@ -495,7 +495,7 @@ def describe_conditions(change: PricedChange, before: Design) -> Iterator[Text]:
     design = change.design
     if design is None:
         return
-    if before.failover_rooms and not design.failover_rooms:
+    if before.failover_rooms and not design.failover_rooms and design.node_count > 1:
         yield Text("The cluster then stands at one site.")
     yield from describe_weaker_site_recovery(before, design)
     if design.keeps_servers and not before.keeps_servers and not design.storage.specified:

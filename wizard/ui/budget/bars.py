@@ -9,7 +9,7 @@ from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QFrame, QGridLayout, QPushButton, QVBoxLayout, QWidget
 
 from wizard.choices.budget.budget_answer import BudgetAnswer, BudgetCard
-from wizard.choices.budget.budget_rows import describe_briefly, is_offered
+from wizard.choices.budget.budget_rows import describe_briefly, is_offered, trade_offs_of_card
 from wizard.model.results.assessment import Assessment
 from wizard.ui.budget.amount_bar import AmountBar
 from wizard.ui.text.i18n import localise, tr
@@ -26,7 +26,7 @@ class BudgetBars(QWidget):
 
     chosen = Signal(object)
     review_requested = Signal(object)
-    """Carries the card of an option that changes requirements."""
+    """Carries the card of an option that changes requirements or has trade-offs."""
 
     def __init__(self, answer: BudgetAnswer, assessment: Assessment) -> None:
         super().__init__()
@@ -92,9 +92,10 @@ class BudgetBars(QWidget):
             label.setProperty("level", "good")
             label.setAlignment(_RIGHT)
             return label
-        button = create_button(tr("Review …") if card.answers else localise(card.action), name=f"way-{card.change.key}")
+        needs_review = bool(card.answers or trade_offs_of_card(card))
+        button = create_button(tr("Review …") if needs_review else localise(card.action), name=f"way-{card.change.key}")
         button.setAccessibleName(f"{button.text()}: {name}")
-        if card.answers:
+        if needs_review:
             button.clicked.connect(lambda: self.review_requested.emit(card))
         else:
             button.clicked.connect(lambda: self.chosen.emit(card.change))

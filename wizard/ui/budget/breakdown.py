@@ -9,10 +9,10 @@ from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QGridLayout, QHBoxLayout, QPushButton, QWidget
 
 from wizard.choices.budget.budget_answer import BudgetAnswer, BudgetCard
+from wizard.choices.budget.budget_rows import trade_offs_of_card
 from wizard.choices.results.money_rows import MoneyRow
 from wizard.model.results.assessment import Assessment
 from wizard.model.results.design_names import design_headline
-from wizard.model.results.trade_offs import list_trade_offs
 from wizard.model.values.scales import round_to_whole
 from wizard.ui.budget.amount_bar import AmountBar
 from wizard.ui.text.i18n import localise, tr
@@ -98,8 +98,7 @@ class BudgetBreakdown(QWidget):
         if minimum.is_being_checked:
             card.add(create_label(tr("Checking the trade-offs …"), "quiet", wrap=True))
             return 0
-        relaxation = not_none(change.assessment).budget_relaxation
-        trade_offs = [*list_trade_offs(design, relaxation, gravest_first=True), *minimum.conditions]
+        trade_offs = trade_offs_of_card(minimum)
         if trade_offs:
             card.add(create_label(tr("Largest trade-offs"), "caption"))
         for text in trade_offs[:_NAMED_TRADE_OFFS]:

@@ -15,6 +15,7 @@ from wizard.model.results.backup_facts import backup_facts
 from wizard.model.results.design import Design
 from wizard.model.results.location import RING_SITES, UNNAMED_LOCATIONS
 from wizard.model.values.text import Text
+from wizard.model.values.units import Exact
 
 _LINK: Final = Style("accent")
 _WITNESS_HEIGHT: Final = 44
@@ -53,12 +54,12 @@ def draw_witness(canvas: Canvas, cluster: Cluster, frames: Sequence[Box], top: f
 
 
 def draw_cluster_links(canvas: Canvas, cluster: Cluster, frames: Sequence[Box], y: float) -> None:
-    """Draw two routes between two sites, or the ring of three."""
+    """Draw two routes between two sites, or the ring of three, with the bandwidth that the customer must provide."""
     key = f"{cluster.prefix}site-link"
     is_failed = canvas.has_failed(key)
     style = Style("red") if is_failed else _LINK
     gap = Box(frames[0].right, y - 32, frames[1].x - frames[0].right, 64)
-    gbps = _link_port_gbps(cluster)
+    gbps = None if cluster.design.traffic is None else cluster.design.traffic.site_gbps_needed
     if len(frames) == RING_SITES:
         # The drill cuts both links of the first site.
         for (left, right), look in zip(pairwise(frames), (style, _LINK), strict=True):
@@ -69,7 +70,7 @@ def draw_cluster_links(canvas: Canvas, cluster: Cluster, frames: Sequence[Box], 
             _draw_route(canvas, frames[0], frames[1], y + offset, style)
         canvas.text((gap.centre, y - 16), [Text("has failed") if is_failed else Text("2 paths")], style, gap.width)
         if gbps:
-            canvas.text((gap.centre, y + 25), [Text("{gbps:number} Gbit/s", gbps=gbps)], style, gap.width)
+            canvas.text((gap.centre, y + 25), [Text("min. {gbps:number} Gbit/s", gbps=gbps)], style, gap.width)
     canvas.add_device(key, gap, Text("Inter-site link"))
 
 
@@ -80,28 +81,18 @@ def _draw_route(canvas: Canvas, left: Box, right: Box, y: float, style: Style) -
         canvas.dot(end, style.role)
 
 
-def _close_ring(canvas: Canvas, frames: Sequence[Box], gbps: int | None, style: Style) -> None:
+def _close_ring(canvas: Canvas, frames: Sequence[Box], gbps: Exact | None, style: Style) -> None:
     """Join the outer sites above the middle one. In a chain, the loss of that site would leave no majority."""
     left = frames[0]
     right = frames[-1]
     y = left.y - _RING_HEIGHT + 7
     text = Text("3 links, each on its own route")
     if gbps:
-        text = Text("3 links of {gbps:number} Gbit/s, each on its own route", gbps=gbps)
+        text = Text("3 links of at least {gbps:number} Gbit/s, each on its own route", gbps=gbps)
     canvas.labelled_line((left.centre, y), (right.centre, y), text, style.role, 3)
     for frame in (left, right):
         canvas.line((frame.centre, y), (frame.centre, frame.y), role=style.role, width=3)
         canvas.dot((frame.centre, frame.y), style.role)
-
-
-def _link_port_gbps(cluster: Cluster) -> int | None:
-    """Return the speed of the link's ports; None if the design has none, or if the link itself is slower."""
-    design = cluster.design
-    port_gbps = max((run.gbps for run in design.cabling if run.end.device == "site"), default=None)
-    stated_gbps = None if design.traffic is None else design.traffic.site_gbps
-    if port_gbps and stated_gbps and stated_gbps < port_gbps:
-        return None
-    return port_gbps
 
 
 def draw_replication(canvas: Canvas, standby: Standby, source: Box, target: Box, y: float) -> None:

@@ -186,7 +186,9 @@ def _drive_scenarios(offer: Offer, designs: Sequence[Design]) -> Iterator[Failur
 
 
 def _name_clusters(clusters: Sequence[SiteDesign]) -> Text:
-    names = [truncate_cluster_label(cluster, _MAX_SITE_NAME_LENGTH) for cluster in clusters]
+    # A cluster across sites has the names of them all.
+    lengths = [_MAX_SITE_NAME_LENGTH * max(len(cluster.design.rooms), 1) for cluster in clusters]
+    names = list(map(truncate_cluster_label, clusters, lengths, strict=True))
     return abbreviate_names(names, [cluster.count for cluster in clusters])
 
 
