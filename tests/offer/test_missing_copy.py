@@ -1,5 +1,7 @@
 """All VMs are copied off site, whichever the standby site takes over, or else every output says how many are not."""
 
+import re
+
 import pytest
 
 from tests.support.engine import sites
@@ -106,7 +108,7 @@ def test_offer_and_drill_promise_a_failover_only_for_the_vms_that_are_taken_over
     project = partial_standby()
     offer = offer_for(project)
     document = plain(offer_document(offer, ENGLISH).blocks)
-    assert "starts only selected VMs" in document
+    assert re.search(r"\d+ of \d+ VMs can run again", document)
     assert "stay down until their servers are replaced" in document
     drill = build_drill(project, offer.design)
     main_site, standby_site = (device.key for device in drill.devices.values() if device.what == "site")

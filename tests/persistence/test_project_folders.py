@@ -34,8 +34,9 @@ def test_summary_agrees_with_the_project_and_costs_far_less(tmp_path):
     write_project(project, path)
     summary = read_summary(path)
     revision = project.revisions[-1]
-    assert (summary.title, summary.customer, summary.number) == (project.title, project.customer.name, revision.number)
-    assert (summary.sent.total_net, summary.sent.valid_until) == (revision.total_net, revision.valid_until)
+    assert (summary.title, summary.customer, summary.number) == (project.title, project.customer, revision.number)
+    (sent,) = summary.revisions
+    assert (sent.total_net, sent.valid_until) == (revision.total_net, revision.valid_until)
     assert 3 * count_executed_lines(lambda: read_summary(path)) < count_executed_lines(lambda: read_project(path))
 
 
@@ -60,7 +61,7 @@ def test_pipes_and_link_loops_do_not_stall_the_search(tmp_path):
     os.mkfifo(tmp_path / "pipe.rackwright")
     (tmp_path / "loop").symlink_to(tmp_path)
     (tmp_path / "self.json").symlink_to(tmp_path / "self.json")
-    assert find_project_files(tmp_path).paths == ()
+    assert find_project_files(tmp_path).stamps == {}
     assert read_summary(tmp_path / "pipe.rackwright").status == "unreadable"
 
 
@@ -73,7 +74,7 @@ def test_search_finds_the_newest_first_within_its_depth(tmp_path):
     for ignored in (deep / "d" / "deeper.rackwright", tmp_path / ".hidden" / "a.json", tmp_path / "old.json.bak"):
         write_offer(ignored, "C")
     contents = find_project_files(tmp_path)
-    assert (contents.paths, contents.is_complete) == ((new, old), True)
+    assert (tuple(contents.stamps), contents.is_complete) == ((new, old), True)
 
 
 @pytest.mark.parametrize("limit", ["MAX_FILES", "MAX_ENTRIES"])
@@ -82,4 +83,4 @@ def test_search_reports_that_it_reached_a_limit(tmp_path, monkeypatch, limit):
     for number in range(3):
         (tmp_path / f"{number}.rackwright").touch()
     contents = find_project_files(tmp_path)
-    assert (len(contents.paths), contents.is_complete) == (2, False)
+    assert (len(contents.stamps), contents.is_complete) == (2, False)

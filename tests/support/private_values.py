@@ -40,6 +40,7 @@ EMBEDDED = "the project inside a PDF, which travels wherever that is forwarded"
 REPORT = "the self-assessment, which its author hands to a partner"
 BUYER = "a bid"
 SUPPLIER = "the request for a quote"
+ORDER = "an order, which has its own supplier's name and costs"
 INSTALLER = "the handover"
 COPY = "the pseudonymised project, which must give the same design"
 
@@ -64,8 +65,8 @@ def _whole_spellings(amount):
 PRIVATE_VALUES = {
     "cost": PrivateValue(
         amount_spellings(COST),
-        {SELLER},
-        "Price.purchase_net PositionTerms.purchase_net ServerPrice.purchase_net ServerPrice.known_cost_net "
+        {SELLER, ORDER},
+        "Price.unconverted_cost Price.purchase_net PositionTerms.purchase_net ServerPrice.purchase_net ServerPrice.known_cost_net "
         "PricedPart.purchase_net",
     ),
     "margin": PrivateValue(
@@ -88,7 +89,7 @@ PRIVATE_VALUES = {
     ),
     "cheaper part": PrivateValue({"marked-cheaper"}, {SELLER}, "OfferTerms.accepted_parts OfferTerms.declined_parts"),
     "supplier": PrivateValue(
-        {"MarkedSupplier"}, {SELLER}, "Price.source PositionTerms.price_source PositionTerms.supplier_remark"
+        {"MarkedSupplier"}, {SELLER, ORDER}, "Price.source PositionTerms.price_source PositionTerms.supplier_remark"
     ),
     "budget": PrivateValue(_whole_spellings(BUDGET), {SELLER, REPORT, COPY}, "Budget.net HeldTradeOffs.net"),
     "earlier budget": PrivateValue(_whole_spellings(EARLIER_BUDGET), {SELLER}, "Budget.net HeldTradeOffs.net"),
@@ -160,7 +161,7 @@ def marks_in_file(path):
 @cache
 def marked_sizer():
     catalogue = bundled_catalogue()
-    marks = {"purchase_net": COST, "source": "MarkedSupplier", "discount_percent": MARGIN}
+    marks = {"purchase_net": COST, "unconverted_cost": COST, "source": "MarkedSupplier", "discount_percent": MARGIN}
     prices = {
         part.id: part.price.model_copy(update=marks | {"list_net": part.price.net}) for part in catalogue.parts.values()
     }

@@ -47,5 +47,5 @@ def fill_folder(folder: Path, count: int) -> Path:
     """Write sent offers into subfolders of a hundred."""
     for number in range(count):
         path = folder / str(number // 100) / f"{number}.rackwright"
-        write_offer(path, f"Example {number} Ltd", number=f"AN-{number}")
+        write_offer(path, f"Example {number} Ltd", number=f"AN-{number}", valid_until="2099-12-31")
     return folder

@@ -89,7 +89,7 @@ def test_every_control_has_an_accessible_name_and_role(open_window: OpenWindow, 
         for control in accessible_interfaces(person.window.start_page)
         if control.role() in _ROLES_NEEDING_NAMES
     ]
-    assert {"Self-assessment", "Shop", "Branch network"} <= set(names)
+    assert {"Self-assessment", "Examples …", "An example with 100 VMs"} <= set(names)
     assert all(names)
 
 

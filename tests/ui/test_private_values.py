@@ -15,6 +15,7 @@ from tests.support.private_values import (
     CUSTOMER,
     EMBEDDED,
     INSTALLER,
+    ORDER,
     PRIVATE_VALUES,
     REPORT,
     REQUIREMENT,
@@ -39,6 +40,7 @@ from wizard.offer.items.position_edits import change_terms
 from wizard.persistence.catalogues import write_catalogue
 from wizard.persistence.projects import project_text
 from wizard.persistence.settings import Settings, write_settings
+from wizard.sending.status import with_revision_outcome
 
 PUBLIC_FIELDS = Path(__file__).parents[1] / "data" / "public_fields.txt"
 READERS = {"request": SUPPLIER, "self-assessment": REPORT}
@@ -162,6 +164,9 @@ def test_the_other_commands_write_only_what_the_reader_may_see(deal_file, tmp_pa
     for number, (reader, expected, command, *flags) in enumerate(commands):
         run_command(command, path, "--out", tmp_path / str(number), *flags)
         assert expected in assert_only_for(reader, files_in(tmp_path / str(number)))
+    api.write_project(with_revision_outcome(api.read_project(path), "B", "accepted"), tmp_path / "won.rackwright")
+    run_command("quote", tmp_path / "won.rackwright", "--orders", "--out", tmp_path / "orders", "--formats", "xlsx,csv")
+    assert assert_only_for(ORDER, files_in(tmp_path / "orders")) == {"cost", "supplier"}
     run_command("names", path, "--out", tmp_path / "copy.rackwright", "--key", tmp_path / "key.json")
     assert assert_only_for(COPY, [tmp_path / "copy.rackwright"]) == {"budget"}
 

@@ -51,7 +51,7 @@ def displayed_price(person: Person) -> str:
 def test_the_presales_call(sit_down: Callable[..., Person], tmp_path: Path) -> None:
     """Start from a template, enter the customer's changes, check the effect of each, and undo one."""
     person = sit_down(saving=tmp_path / "call.json")
-    person.click(person.found(QPushButton, "template-vmware-replacement"))
+    person.click(person.example("vmware-replacement"))
     person.fill("customer.name", "Beispielwerk & Söhne <GmbH>")
     initial_price = displayed_price(person)
     person.go(StepId.WORKLOAD)
@@ -167,7 +167,7 @@ def test_inventory_without_storage_prompts_for_a_disk_size(sit_down: Callable[..
 def test_the_hospital_with_two_sites(sit_down: Callable[..., Person]) -> None:
     """With two buildings and a witness, the round-trip time decides whether a stretch cluster is possible."""
     person = sit_down()
-    person.click(person.found(QPushButton, "template-two-sites"))
+    person.click(person.example("two-sites"))
     person.fill("customer.name", "Musterklinikum Irgendwo")
     person.open_site_details()
     for row, name in enumerate(("Haus Nord", "Haus Süd", "Rathaus")):
@@ -190,7 +190,7 @@ def test_the_corrupted_file(sit_down: Callable[..., Person], tmp_path: Path) -> 
     """A truncated file reports its error, the open project is kept, and the backup opens."""
     path = tmp_path / "offer.json"
     person = sit_down(saving=path, opening=path)
-    person.click(person.found(QPushButton, "template-branch-shop"))
+    person.click(person.example("branch-shop"))
     person.fill("title", "First")
     person.press("Ctrl+S")
     person.fill("title", "Second")
@@ -210,9 +210,9 @@ def test_the_corrupted_file(sit_down: Callable[..., Person], tmp_path: Path) -> 
     assert person.session.project.title == "First"
     # The start page reports the corrupt file, which can be removed from the recent list.
     person.press("Ctrl+N")
-    projects = person.window.start_page.projects
-    person.qtbot.waitUntil(lambda: not projects.busy)
-    assert [row.summary.path for row in projects.model.all_records() if "unreadable" in row.cells] == [path]
+    person.qtbot.waitUntil(lambda: not person.session.offer_files.busy)
+    rows = person.window.start_page.desk.table.rows.all_records()
+    assert [row.entry.summary.path for row in rows if row.status == "Cannot be read"] == [path]
     write_project(read_project(tmp_path / "offer.json.bak"), path)
 
 
@@ -222,7 +222,7 @@ def test_the_german_user_on_a_small_laptop(sit_down: Callable[..., Person], tmp_
     person.window.resize(1366, 768)
     person.session.set_language("de")
     person.wait()
-    tile = person.found(QPushButton, "template-small-company-ha")
+    tile = person.example("small-company-ha")
     tile.setFocus()
     person.press("Space")
     assert person.session.project.customer.language == "de"

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from dataclasses import replace
 from datetime import date
 
@@ -25,7 +25,7 @@ from wizard.offer.building import OfferRequest, checked_offer, made_by, offer_sk
 from wizard.offer.customer_view import (
     at_offer_prices,
 )
-from wizard.offer.items.lines import PricingContext, price_lines
+from wizard.offer.items.lines import PricedLine, PricingContext, price_lines
 from wizard.offer.items.sent_prices import with_sent_prices
 from wizard.offer.items.totals import (
     calculate_costing,
@@ -90,12 +90,17 @@ def _rebuilt_offer(project: Project, assessment: Assessment, request: OfferReque
 def _in_view(stored: Offer, view: OfferView) -> Offer:
     """Return a stored offer for the vendor, with the costing of its stored prices, or for the customer."""
     project = stored.project
-    sent = stored.project.revisions[-1]
-    keys = frozenset(position.key for position in sent.positions)
-    lines = price_lines(project, stored.sized.bill, PricingContext(project.offer, ZERO, sent.date, keys))
+    lines = sent_lines(stored, project.revisions[-1])
     if view == "customer":
         return to_customer_view(replace(stored, view=view), lines)
     return replace(stored, view=view, costing=calculate_costing(lines, stored.total_net, stored.years, project.offer))
+
+
+def sent_lines(stored: Offer, sent: Revision) -> Sequence[PricedLine]:
+    """Return the positions of a stored offer with their costs."""
+    project = stored.project
+    keys = frozenset(position.key for position in sent.positions)
+    return price_lines(project, stored.sized.bill, PricingContext(project.offer, ZERO, sent.date, keys))
 
 
 def _has_sent_positions(project: Project, assessment: Assessment, topology: Topology | None) -> bool:

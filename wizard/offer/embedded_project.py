@@ -21,7 +21,7 @@ from wizard.model.sales.option_comparison import ComparisonColumn
 from wizard.offer.checks.accepted_warnings import warning_keys
 from wizard.offer.currency import with_entered_currency
 from wizard.offer.customer_view import with_listed_prices_fixed
-from wizard.offer.offer_number import with_offer_number
+from wizard.offer.offer_number import with_draft_number
 from wizard.offer.printed_terms import PrintedItems, items_of_offer, items_of_revision, printed_positions, printed_terms
 from wizard.project.planning_rules import project_rules
 from wizard.project.stored_hardware import (
@@ -75,7 +75,7 @@ def _as_printed(project: Project, offer: Offer, *, prints_budget: bool, is_sent:
     if printed == project:
         return project
     # An automatic number follows the project's content, which has changed.
-    return with_offer_number(printed, offer.number)
+    return with_draft_number(printed, offer.number)
 
 
 def _shareable_revision(revision: Revision, printed: Budget) -> Revision:

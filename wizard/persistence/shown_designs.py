@@ -3,6 +3,9 @@
 from __future__ import annotations
 
 import json
+from collections.abc import Iterator
+from contextlib import contextmanager
+from copy import deepcopy
 from typing import Any, Final
 
 from pydantic import ValidationError
@@ -35,6 +38,17 @@ def take_record(fields: dict[str, Any]) -> ShownDesign | None:
         return ShownDesign.model_validate(record)
     except ValidationError, ValueError, RecursionError:
         return None
+
+
+@contextmanager
+def editing_with_record(fields: dict[str, Any]) -> Iterator[None]:
+    """Keep a valid record valid through a change to a file's fields that affects no design."""
+    is_valid = SHOWN_FIELD in fields and take_record(deepcopy(fields)) is not None
+    yield
+    if is_valid:
+        record = fields.pop(SHOWN_FIELD)
+        del record[_DIGEST_FIELD]
+        fields.update(with_record(fields, record))
 
 
 def _digest(project_fields: dict[str, Any], record: dict[str, Any]) -> str:

@@ -5,7 +5,6 @@ A copy for another customer has only the fields that are named here, so that a n
 
 from __future__ import annotations
 
-import re
 from collections import defaultdict
 from collections.abc import Iterable
 from contextlib import suppress
@@ -20,12 +19,14 @@ from wizard.model.inputs.answers import validated_copy, with_answers
 from wizard.model.inputs.offer_terms import GroupTerms, OfferTerms, OwnPosition, Particulars, Pricing, SizedEdit
 from wizard.model.inputs.project import Project
 from wizard.model.inputs.standard import TradeOffs
+from wizard.model.labels.customer_name import without_customer_name
 from wizard.model.parts.configuration import Configuration, components_of, storage_family
 from wizard.model.results.change_pricing import SizeFunction
 from wizard.model.results.line_keys import base_key
 from wizard.model.values.faults import InputFault
 from wizard.model.values.text import Language, Text
 from wizard.offer.currency import entered_currency
+from wizard.offer.offer_number import with_final_number
 from wizard.project.house_standard import house_standard_of, with_house_standard
 from wizard.project.stored_hardware import with_kept_hardware, without_stored_hardware
 from wizard.sending.pseudonyms import rename_all
@@ -139,8 +140,7 @@ def copy_offer(project: Project, language: Language, choice: CopyChoice, size: S
 
 def _copy_for_same_customer(project: Project) -> Project:
     dated = project.with_workload_date(project.workload_date)
-    terms = project.offer.model_copy(update={"number": None})
-    return dated.model_copy(update={"offer": terms, "revisions": (), "next_revision": None})
+    return with_final_number(dated, None).model_copy(update={"revisions": (), "next_revision": None})
 
 
 def copy_for_new_customer(project: Project, language: Language, choice: CopyChoice = _EVERYTHING) -> Project:
@@ -160,15 +160,11 @@ def copy_for_new_customer(project: Project, language: Language, choice: CopyChoi
 
 def _without_name_in_items(draft: Project, name: str, language: Language) -> Project:
     """Take the previous customer's name out of items such as “Freight to Example Works”."""
-    words = [re.escape(word) for word in name.split()]
-    if not words:
-        return draft
-    # The name may lack its last words, such as the legal form. One word of several would match too much.
-    fewest = min(2, len(words))
-    forms = "|".join(r"\s+".join(words[:length]) for length in range(len(words), fewest - 1, -1))
-    pattern = re.compile(rf"(?<!\w)(?:{forms})(?!\w)", re.IGNORECASE)
     neutral = Text("Customer").render(language)
-    items = tuple(item.model_copy(update={"text": pattern.sub(neutral, item.text)}) for item in draft.offer.positions)
+    items = tuple(
+        item.model_copy(update={"text": without_customer_name(item.text, name, neutral)})
+        for item in draft.offer.positions
+    )
     return draft.model_copy(update={"offer": draft.offer.model_copy(update={"positions": items})})
 
 

@@ -20,11 +20,11 @@ from wizard.offer.checks.send_checks import group_remarks_by_reason
 from wizard.offer.currency import at_prices_of, with_entered_currency
 from wizard.offer.items.schedule_options import with_current_options
 from wizard.offer.items.sent_prices import sent_terms
+from wizard.offer.offer_number import with_final_number
 from wizard.offer.revision_labels import is_last_sent_offer
 from wizard.offer.scope.service_scope import check_text_language
 from wizard.offer.scope.services import with_current_services
 from wizard.persistence import languages
-from wizard.project.answers import validated_copy
 from wizard.project.renewals import with_renewals_decided
 from wizard.project.trade_offs import with_shown_trade_offs
 
@@ -59,7 +59,7 @@ def freeze_revision(project: Project, offer: Offer, language: Language) -> Proje
     project = with_entered_currency(at_prices_of(project, offer.assessment), currency)
     project = with_renewals_decided(with_shown_trade_offs(project, offer.assessment), offer.date)
     project = with_current_options(with_current_services(project, offer.sized.configuration), offer)
-    project = project.model_copy(update={"offer": validated_copy(project.offer, number=number)})
+    project = with_final_number(project, number)
     revision = Revision(
         label=offer.revision,
         date=offer.date,

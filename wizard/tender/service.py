@@ -106,7 +106,8 @@ class BidDraft:
 
     def is_current(self, project: Project) -> bool:
         """Return whether a project differs from the sized one in nothing but its answers and offer number."""
-        terms = project.offer.model_copy(update={"number": self.project.offer.number})
+        sized = self.project.offer
+        terms = project.offer.model_copy(update={"number": sized.number, "draft_number": sized.draft_number})
         return with_answers_of(self.project, project).model_copy(update={"offer": terms}) == self.project
 
 

@@ -7,6 +7,7 @@ from PySide6.QtWidgets import QPushButton
 
 from tests.support.paths import DEALS
 from tests.support.ui.person import Person
+from tests.support.ui.waiting import has_background_work, wait_while
 from wizard.ui.branding.tool import BrandingTool
 from wizard.ui.offer.documents.tab import DocumentsTab
 from wizard.ui.pages.offer import OfferPage
@@ -68,3 +69,9 @@ def use_branding(person: Person, tool: BrandingTool) -> None:
     tool.close()
     person.window.activateWindow()
     person.wait()
+
+
+def wait_for_remedies(person):
+    person.wait()
+    assert wait_while(lambda: has_background_work(person.session))
+    person.rest()

@@ -264,6 +264,20 @@ class Person:
         assert len(visible) == 1, (name, visible)
         return visible[0]
 
+    def example(self, name: str) -> QAbstractButton:
+        """Open the examples of the start page, and return the tile of one."""
+        self.choose_task("start-examples")
+        return self.found(QAbstractButton, f"template-{name}")
+
+    def choose_task(self, name: str) -> None:
+        """Begin a task on the start page. The desk has most of them in a menu."""
+        page = self.window.start_page
+        if buttons := [button for button in page.findChildren(QAbstractButton, name) if button.isVisible()]:
+            self.click(buttons[0])
+        else:
+            page.findChild(QAction, name).trigger()
+            self.rest()
+
     def open_document(self, document: str = "offer") -> None:
         """Go to Documents, and select a document."""
         if not self.window.content.shows_documents:

@@ -48,7 +48,7 @@ def type_():
     window.session.navigation.offer_tab = "documents"
     window.session.documents.choose("offer")
     window.view.go_to(6)
-    QTest.keyClicks(window.focusWidget(), sys.argv[1])
+    QTest.keyClicks(window.focusWidget(), " " + sys.argv[1])  # The space opens the first row.
     window.view.go_to(4)
     QTest.keyClicks(window.focusWidget(), "about a lot")
 

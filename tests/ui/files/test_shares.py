@@ -26,8 +26,6 @@ from wizard.ui.state.step_status import first_blocked_step
 
 pytestmark = [pytest.mark.slow, pytest.mark.posix]
 
-STATE = 4
-
 
 @pytest.fixture(autouse=True)
 def _ordinary_user():
@@ -56,7 +54,7 @@ def start(theme):
     def start_window():
         windows.append(MainWindow(app.build_services(), theme, Answers(leaving=UnsavedChoice.DISCARD), at_start=True))
         windows[0].show()
-        assert wait_while(lambda: windows[0].start_page.projects is None)
+        assert wait_while(lambda: windows[0].start_page.desk is None)
         return windows[0]
 
     yield start_window
@@ -75,13 +73,13 @@ def seller(open_window, share, tmp_path):
 
 
 def states(window):
-    return [row.cells[STATE] for row in window.start_page.projects.model.all_records()]
+    return [summary.status for summary in window.session.offer_files.summaries]
 
 
 def test_the_program_starts_and_names_what_refuses_access(start, share):
     with refusing(share):
         window = start()
-        assert wait_while(lambda: states(window) != ["no access", "draft"])
+        assert wait_while(lambda: states(window) != ["refused", "read"])
         assert wait_while(lambda: len(window.session.services.own_files.describe_problems()) < 2)
         window.files.load_project(share / "deal.rackwright")
         assert wait_while(lambda: window.files.busy)
@@ -149,11 +147,13 @@ def test_sample_files_for_a_refused_folder_give_a_notice(seller, share):
     assert "Permission denied" in str(seller.answers.shown_faults)
 
 
-def test_the_start_page_lists_the_other_projects_while_a_share_hangs(start, share):
-    update_settings(lambda settings: settings.model_copy(update={"project_folder": str(share)}))
+@pytest.mark.parametrize("has_folder", [False, True])
+def test_the_start_page_lists_the_other_projects_while_a_share_hangs(start, share, has_folder):
+    update_settings(lambda settings: settings.model_copy(update={"project_folder": str(share) if has_folder else None}))
     with hanging(share) as touched:
         window = start()
-        assert wait_while(lambda: states(window) != ["Reading …", "draft"])
+        assert wait_while(lambda: states(window) != ([] if has_folder else ["read"]))
+        assert window.start_page.desk.total.text() == "…"
         assert wait_while(lambda: window._preload_scheduler.busy or window.workbench._import_worker.busy)
         window.top_bar.fill_recent_menu()
         assert Dialogs(window.session.services.preferences)._start_folder() == Dialogs()._start_folder()

@@ -82,7 +82,7 @@ def test_the_written_folder_uses_the_edited_node_name(person, answers):
     edit_entry(person, "node-1.name", "till")
     person.click(tool.write_button)
     wait_for_tool(tool)
-    (folder,) = answers.directory.glob(f"{person.session.project.offer.number}_*")
+    (folder,) = answers.directory.glob(f"{person.session.project.offer.draft_number}_*")
     assert (folder / "machines" / "till" / "answer.toml").is_file()
 
 

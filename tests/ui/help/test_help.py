@@ -106,7 +106,7 @@ def test_f1_opens_the_guide_for_the_current_page(open_window: OpenWindow) -> Non
     person.window.show_start()
     person.window.activateWindow()
     person.qtbot.waitUntil(person.window.isActiveWindow)
-    person.window.start_page.assessment_tile.setFocus()
+    person.window.start_page.main_button.setFocus()
     person.press("F1")
     assert guide.page_list.currentItem().text() == "Start page"
     guide.browser.anchorClicked.emit(QUrl("files-and-security.md"))
@@ -332,11 +332,13 @@ def test_about_dialog_shows_versions_and_price_age(open_window: OpenWindow) -> N
 
 
 @pytest.mark.slow
-def test_the_start_page_saves_the_sample_files(open_window: OpenWindow, tmp_path) -> None:
+def test_the_tutorial_saves_the_sample_files(open_window: OpenWindow, tmp_path) -> None:
     person = open_window()
     person.window.show_start()
     person.window.dialogs.directory = tmp_path / "tutorial"
+    person.choose_task("start-tutorial")
     person.click(person.found(QPushButton, "start-samples"))
+    person.window.guide.open_at("vmware-replacement")
     text = person.window.guide.browser.toPlainText()
     assert sorted(set(re.findall(r"sample-\w+\.\w+", text))) == sorted(
         path.name for path in tmp_path.glob("tutorial/*")

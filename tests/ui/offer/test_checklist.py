@@ -10,7 +10,7 @@ from PySide6.QtCore import QPoint
 from PySide6.QtWidgets import QLabel, QPushButton
 
 from tests.support import tutorial
-from tests.support.ui.at_offer import click_tab, finalise, open_documents
+from tests.support.ui.at_offer import click_tab, finalise, open_documents, wait_for_remedies
 from tests.support.ui.fakes import Answers
 from tests.support.ui.offer_page import items_tab
 from wizard.app import build_services
@@ -105,6 +105,7 @@ def test_every_form_opens_from_the_keyboard_keeps_the_focus_and_returns_it(selle
         form.button.setFocus()
         person.press("Return")
         person.wait()
+        wait_for_remedies(person)
         assert tab.card.rect().contains(form.geometry()), "the preview stays free"
         visited = []
         while person.focus() not in visited:

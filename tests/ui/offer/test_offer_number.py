@@ -21,7 +21,7 @@ def test_the_number_survives_undo_and_later_edits(person):
     person.press("Ctrl+Z")
     person.wait()
     assert person.session.project.budget.net != 90000
-    assert export_and_read_number(person) == number == person.session.project.offer.number
+    assert export_and_read_number(person) == number == person.session.project.offer.draft_number
 
 
 def test_two_copies_of_one_offer_get_two_numbers(person):

@@ -46,7 +46,7 @@ def test_expired_revision_is_exported_as_sent_and_renewed_as_the_next(open_windo
     person.wait()
     (exported,) = tmp_path.glob("*.json")
     assert json.loads(exported.read_bytes())["date"] == str(DAY)
-    assert "Valid until: " in person.words()
+    assert "Revision A (expired)" in person.words()
 
     button = person.found(QPushButton, "main-action")
     assert button.text() == "Renew as revision B"
@@ -72,6 +72,7 @@ def test_sent_hardware_changes_only_when_the_user_asks(open_window):
     person.click(person.found(QPushButton, "reprice"))
     person.wait()
     repriced = person.session.make_offer()
+    person.click(person.found(QPushButton, "row-revisions"))
     assert "Revision B is a draft, with the hardware of A." in person.words()
     assert repriced.design.configuration == sent.configuration
     assert repriced.total_net > sent.total_net
@@ -79,6 +80,7 @@ def test_sent_hardware_changes_only_when_the_user_asks(open_window):
     person.click(person.found(QPushButton, "size-again"))
     person.wait()
     assert person.session.make_offer().total_net < repriced.total_net
+    person.click(person.found(QPushButton, "row-revisions"))
     assert "Revision B is a draft." in person.words()
 
 

@@ -1,14 +1,16 @@
 """Handling warnings, entering addresses, recording the customer's decision and copying an offer."""
 
+from dataclasses import replace
 from decimal import Decimal
 
 import pytest
 from PySide6.QtWidgets import QAbstractButton, QCheckBox
 
+from tests.support.days import DAY
 from tests.support.deals import deal_of
-from tests.support.ui.at_offer import open_actions, open_documents, use_branding
+from tests.support.ui.at_offer import open_actions, open_documents, use_branding, wait_for_remedies
 from tests.support.ui.person import Person
-from tests.support.ui.waiting import has_background_work, wait_while
+from wizard.app import build_services
 from wizard.flow.steps import StepId
 from wizard.model.results.findings import SIZED_AS_USED_KEYS
 from wizard.model.values.text import ENGLISH, Text
@@ -19,12 +21,6 @@ from wizard.ui.offer.documents import terms
 from wizard.ui.offer.documents.warnings import listed_warnings
 
 pytestmark = pytest.mark.slow
-
-
-def wait_for_remedies(person: Person) -> None:
-    person.wait()
-    assert wait_while(lambda: has_background_work(person.session))
-    person.rest()
 
 
 def click_button(person: Person, name: str) -> None:
@@ -73,7 +69,7 @@ def test_a_warranty_that_changes_the_total_shows_the_amount(open_window, monkeyp
     monkeypatch.setattr(
         terms, "price_warranty", lambda pricer: iter([Decimal(900 if pricer.project.offer.warranty else 0)])
     )
-    person = open_window()
+    person = open_window(replace(build_services(), today=lambda: DAY))
     person.session.open(deal_of(6).project, None)
     person.wait()
     open_documents(person)

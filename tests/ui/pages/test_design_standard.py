@@ -69,7 +69,7 @@ def test_new_projects_copy_the_house_standard(person, open_window):
     person.press("Esc")
     person = open_window(replace(build_services(), today=lambda: DAY))
     person.window.show_start()
-    person.click(person.window.findChild(StartPage).empty_tile)
+    person.click(person.window.findChild(StartPage).main_button)
     project = person.session.project
     assert not project.workload.groups
     assert (project.preferences.standard, project.preferences.waived, project.rules) == (

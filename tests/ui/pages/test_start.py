@@ -34,7 +34,7 @@ OpenWindow = Callable[..., Person]
 def test_each_template_opens_without_its_customer(open_window: OpenWindow, template: ProjectTemplate) -> None:
     person = open_window()
     person.window.show_start()
-    person.click(person.found(QPushButton, f"template-{template.id}"))
+    person.click(person.example(template.id))
     assert not person.window.at_start
     assert person.window.view.step is StepId.DESIGN
     project = person.session.project
@@ -63,7 +63,7 @@ def test_visiting_the_start_page_keeps_unsaved_changes(open_window: OpenWindow) 
     person.fill("title", "Mine")
     person.press("Ctrl+N")
     assert person.window.at_start
-    person.click(person.found(QPushButton, "template-fleet"))
+    person.click(person.example("fleet"))
     assert person.answers.asked == 1
     assert person.session.project.title == "Mine"
     person.click(person.found(QPushButton, "back-to-project"))
@@ -224,7 +224,7 @@ def test_the_start_page_changes_its_language(open_window: OpenWindow) -> None:
     person.session.set_language("de")
     person.rest()
     assert person.window.at_start
-    assert "Was möchten Sie planen?" in person.words(person.window.start_page)
+    assert "auslegen und kalkulieren" in person.words(person.window.start_page)
 
 
 @pytest.mark.slow
@@ -257,7 +257,15 @@ def test_no_word_of_an_entry_is_cut_off_in_the_narrowest_window(open_window: Ope
     person.window.show_start()
     person.window.resize(person.window.minimumSize())
     person.rest()
-    names = ("template-empty", "start-import", "start-hardware", "start-tender", "start-renewal", "self-assessment")
+    names = (
+        "template-empty",
+        "start-import",
+        "start-hardware",
+        "start-tender",
+        "start-renewal",
+        "self-assessment",
+        "browse",
+    )
     for name in names:
         tile = person.found(QPushButton, name)
         assert tile.visibleRegion().boundingRect().width() == tile.width(), name

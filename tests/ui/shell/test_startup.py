@@ -57,8 +57,13 @@ def drop_example(window: MainWindow) -> None:
     window.dropEvent(QDropEvent(QPointF(9, 9), Qt.DropAction.CopyAction, data, buttons, modifiers))
 
 
+def open_first_example(window: MainWindow) -> None:
+    for name in ("start-examples", "template-branch-shop"):
+        QTest.mouseClick(window.findChild(QPushButton, name), Qt.MouseButton.LeftButton)
+
+
 OPEN_ACTIONS: dict[str, Callable[[MainWindow], object]] = {
-    "tile": lambda window: QTest.mouseClick(window.start_page.tiles[0], Qt.MouseButton.LeftButton),
+    "tile": open_first_example,
     "menu": lambda window: window.actions_["open"].trigger(),
     "drop": drop_example,
 }
@@ -88,10 +93,10 @@ def test_each_action_works_immediately_after_startup(begin: StartWindow, name: s
 def test_preloading_starts_automatically_and_moves_no_tile(begin: StartWindow) -> None:
     window = begin()
     assert wait_while(lambda: window._needs_preload)
-    tile = window.start_page.tiles[-1]
+    tile = window.findChild(QPushButton, "start-picture")
     position = tile.mapToGlobal(tile.rect().center())
     QTest.mousePress(tile, Qt.MouseButton.LeftButton)
-    assert wait_while(lambda: window.start_page.projects is None or window.start_page.projects.busy)
+    assert wait_while(lambda: not window.start_page.foot.title.text())
     assert tile.mapToGlobal(tile.rect().center()) == position
     QTest.mouseRelease(tile, Qt.MouseButton.LeftButton)
     assert not window.at_start

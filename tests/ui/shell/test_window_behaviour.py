@@ -63,7 +63,7 @@ def test_the_window_restores_its_last_size(open_window: OpenWindow) -> None:
 def test_enter_presses_a_tile(open_window: OpenWindow) -> None:
     person = open_window()
     person.window.show_start()
-    tile = person.window.start_page.empty_tile
+    tile = person.window.start_page.main_button
     tile.setFocus()
     QTest.keyClick(tile, Qt.Key.Key_Return)
     assert not person.window.at_start

@@ -216,7 +216,8 @@ def test_a_bid_without_blockers_is_sent_as_a_revision(open_window: OpenWindow, t
     assert blockers(tool) == ""
     person.click(tool.next_button)
     person.wait()
-    assert "The bid includes your answers to Kriterien.csv." in person.words()
+    assert "Kriterien.csv" in person.words()
+    (tmp_path / "offer-numbers").mkdir()
     options = open_documents(person).card.files.options
     assert not options.kind_checkboxes["pdf"].isEnabled()
     assert not options.chapters_section.isVisible(), "the bid's PDF would not have them"
@@ -225,10 +226,11 @@ def test_a_bid_without_blockers_is_sent_as_a_revision(open_window: OpenWindow, t
     finalise(person)
     [revision] = person.session.project.revisions
     assert (revision.mode, len(revision.files)) == ("tender", 4)
-    (folder,) = (tmp_path / "bid").glob("Musterwerk*_RevA")
+    (folder,) = (tmp_path / "bid").glob("Musterwerk*-0001_RevA")
     names = sorted(path.name for path in (folder / "upload").iterdir())
     assert [Path(name).suffix for name in names] == [".pdf", ".xlsx", ".csv", ".json"]
     assert all(name.isascii() for name in names)
+    assert names[0].startswith(revision.number)
     filled = next(path for path in (folder / "upload").iterdir() if path.suffix == ".csv")
     assert filled.read_text(encoding="utf-8-sig").splitlines()[2].startswith("2;A;Ein Pferd;erfüllt")
     assert "upload" not in buyer_list.read_text(encoding="utf-8")

@@ -3,14 +3,14 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from dataclasses import replace
 
-from wizard.model.inputs.offer_terms import KEPT_HEADING
 from wizard.model.inputs.project import Customer
+from wizard.model.labels.customer_name import without_customer_name
 from wizard.model.results.bill import UNNAMED_SERVER
 from wizard.model.results.design import Design
-from wizard.model.sales.offer import PACKAGE_HEADING, BillGroup, Offer, OfferLine
+from wizard.model.sales.offer import BillGroup, Offer, OfferLine
 from wizard.model.values.money import ZERO
 from wizard.model.values.text import Language, Text
 
@@ -18,13 +18,23 @@ _SERVER_MODEL = re.compile(r"[^.]+ [A-Z-]*\d{3}[^.]*", re.IGNORECASE)
 """A product line and a model number, as in "ProLiant DL380 Gen10". A host name is one word."""
 
 
-def supplier_request(offer: Offer, language: Language) -> Offer:
+def _is_counted_article(line: OfferLine) -> bool:
+    return line.counted and line.priced and line.is_article and not line.counts_nothing
+
+
+def supplier_request(
+    offer: Offer, language: Language, is_ordered: Callable[[OfferLine], bool] = _is_counted_article
+) -> Offer:
     """Return the offer with only its parts. Sites and clusters are numbered: their names may name the customer."""
     design = offer.design
     names = _numbered_names(design, language)
     term = Text("Please quote this quantity for each year of a term of {n:year|years}", n=offer.years).render(language)
-    groups = (_requested_group(group, names, term) for group in offer.groups if group.key != PACKAGE_HEADING)
     customer = offer.project.customer
+    groups = []
+    for group in offer.groups:
+        lines = (_without_customer(line, customer.name, language) for line in group.lines if is_ordered(line))
+        requested = tuple(_without_price(line, names, term) for line in lines)
+        groups.append(BillGroup(group.number, group.key, requested, ZERO, ZERO))
     project = offer.project.model_copy(
         update={"title": "", "customer": Customer(language=customer.language, country=customer.country)}
     )
@@ -58,17 +68,13 @@ def _numbered_names(design: Design, language: Language) -> dict[str, str]:
     return names
 
 
-def _requested_group(group: BillGroup, names: Mapping[str, str], term: str) -> BillGroup:
-    lines = tuple(_without_price(line, names, term) for line in group.lines if _is_ordered(line))
-    return BillGroup(group.number, group.key, lines, ZERO, ZERO)
-
-
-def _is_ordered(line: OfferLine) -> bool:
-    """Return whether a line is a part to buy. Services, texts and estimates are the vendor's own business."""
-    if line.is_array_support:  # Only its price is an estimate: the manufacturer sells it.
-        return line.counted
-    is_part = not (line.own or line.completes_server or line.group == KEPT_HEADING)
-    return line.counted and line.priced and (is_part or line.goods)
+def _without_customer(line: OfferLine, customer: str, language: Language) -> OfferLine:
+    """Return a line without the customer's name, which the seller may have typed into it."""
+    if not (line.own or line.edited):
+        return line
+    text = line.text.render(language)
+    neutral = without_customer_name(text, customer, Text("Customer").render(language))
+    return line if neutral == text else replace(line, text=Text("{text}", text=neutral))
 
 
 def _without_price(line: OfferLine, names: Mapping[str, str], term: str) -> OfferLine:

@@ -206,6 +206,19 @@ class ServerEstimate:
 
 
 @dataclass(frozen=True, slots=True)
+class Purchase:
+    """Where an article is ordered, and what one unit costs there. Not for the customer."""
+
+    supplier: str
+    """Empty if none is known."""
+    number: str
+    """The supplier's article number."""
+    cost: Money | None
+    currency: str
+    """The currency in which the supplier has stated the cost."""
+
+
+@dataclass(frozen=True, slots=True)
 class BillLine:
     """One bill position: part, quantity, purpose, price and the reliability of that price."""
 
@@ -275,6 +288,8 @@ class BillLine:
     """For the line of that support, where the storage system is in the configuration."""
     renewal: Annotated[Renewal | None, Field(exclude=True)] = None
     """The keys and their period, if the line renews subscriptions."""
+    purchase: Annotated[Purchase | None, Field(exclude=True)] = None
+    """The row of a supplier's list that priced the part."""
 
     @computed_field  # type: ignore[prop-decorator]
     @property

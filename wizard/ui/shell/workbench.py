@@ -15,6 +15,7 @@ from wizard.flow.steps import new_project
 from wizard.inventory.file_drop import preview_drop
 from wizard.ui.files.autosave import Autosave, OrphanedAutosave
 from wizard.ui.files.commands import FileCommands
+from wizard.ui.files.desk_commands import DeskCommands
 from wizard.ui.files.dialogs import Dialogs
 from wizard.ui.files.exports import ExportController, WrittenFiles
 from wizard.ui.files.own_files_watch import OwnFilesWatch
@@ -39,6 +40,7 @@ class StatusDisplay(Protocol):
     def show_status(self, message: str) -> None: ...
     def show_autosave_status(self, message: str) -> None: ...
     def show_exported_files(self, paths: WrittenFiles) -> None: ...
+    def show_saved_files(self, heading: str, paths: WrittenFiles) -> None: ...
 
 
 class Navigation(Protocol):
@@ -74,6 +76,8 @@ class Workbench(QObject):
         self.session.confirm = lambda title, lines, action: self.dialogs.confirm(window, title, lines, action)
         self.files = FileCommands(self.session, self.dialogs, window)
         self.exports = ExportController(self.session, self.dialogs, self.files, window)
+        self.desk = DeskCommands(self.session, self.dialogs, self.files, window)
+        self.desk.orders_saved.connect(self._on_orders_saved)
         self.autosave = Autosave(self.session, window)
         # A folder dialog also returns to the window, and its files must have the prices and terms of the preview.
         self.own_files = OwnFilesWatch(self.session, lambda: self.files.busy or self.session.gate.is_held, self)
@@ -127,6 +131,7 @@ class Workbench(QObject):
 
     def shut_down(self) -> None:
         """Stop or wait for all background work, before the window closes."""
+        self.session.offer_files.stop()
         for component in (self._import_worker, self.own_files, self.tools, self.session, self.files, self.autosave):
             component.shut_down()
 
@@ -193,6 +198,9 @@ class Workbench(QObject):
     def _on_exported(self, paths: WrittenFiles | None) -> None:
         # Deferred, so that a page that lists the files itself has done so.
         QTimer.singleShot(0, self, lambda: self._navigation.content.show_exported_files(paths or ()))
+
+    def _on_orders_saved(self, paths: WrittenFiles) -> None:
+        self._navigation.content.show_saved_files(tr("The orders have been saved."), paths)
 
     def _on_bug(self, details: str) -> None:
         self.dialogs.show_bug_report(self._window, details)

@@ -14,11 +14,11 @@ if TYPE_CHECKING:
 
 
 def store_offer_number(session: OpenProject, number: str) -> None:
-    """Store the number under which the offer was exported."""
-    if not session.project.offer.number:
-        from wizard.offer.offer_number import with_offer_number
+    """Store the number under which a draft was exported."""
+    from wizard.offer.offer_number import stated_offer_number, with_draft_number
 
-        session.amend(lambda project: with_offer_number(project, number))
+    if not stated_offer_number(session.project):
+        session.amend(lambda project: with_draft_number(project, number))
 
 
 def store_workload_date(session: OpenProject) -> None:

@@ -122,12 +122,14 @@ class RevisionsRow(SubjectRow):
         return self._draft is None
 
     def find_actions(self, state: RowState) -> Iterator[QuickAnswer]:
-        sent = self.session.project.revisions[-1]
-        if sent.outcome is not None or self._has_changes:  # Beside a draft, they would seem to be about that.
-            return
-        for outcome, text in _OUTCOMES.items():
-            record = partial(with_revision_outcome, label=sent.label, outcome=outcome)
-            yield project_answer(self.session, f"outcome-{outcome}", text, record)
+        revisions = self.session.project.revisions
+        sent = revisions[-1]
+        if any(revision.outcome == "accepted" for revision in revisions):
+            yield QuickAnswer("save-orders", Text("Save the orders …"), self.session.navigation.orders_requested.emit)
+        elif sent.outcome is None and not self._has_changes:  # Beside a draft, they would seem to be about that.
+            for outcome, text in _OUTCOMES.items():
+                record = partial(with_revision_outcome, label=sent.label, outcome=outcome)
+                yield project_answer(self.session, f"outcome-{outcome}", text, record)
 
     def _next_revisions(self, offer: Offer | None) -> Iterator[QuickAnswer]:
         session = self.session

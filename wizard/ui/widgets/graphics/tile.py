@@ -80,13 +80,9 @@ class TileButton(QPushButton):
         """Show the text below the title in the colour of a warning, or not."""
         set_style_property(self._description, "level", "warning" if is_warning else "")
 
-    def set_compact(self, *, compact: bool) -> None:
-        """Show the description in the tile, or only as its tooltip."""
-        self._description.setVisible(not compact)
-        self.setToolTip(self._description.text() if compact else "")
-        self._column.setContentsMargins(*((8, 8, 2, 8) if compact else (14, 12, 14, 12)))
-        self.setMinimumHeight(self._layout_height(self.width()))
-        self.updateGeometry()
+    def centre_texts(self) -> None:
+        for label in (self._title, self._description):
+            label.setAlignment(Qt.AlignmentFlag.AlignHCenter)
 
     def sizeHint(self) -> QSize:
         """Return the preferred width and the height that the text needs."""

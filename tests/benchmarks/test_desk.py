@@ -1,6 +1,6 @@
-"""The start page with a folder of 2,000 sent offers against an empty folder, in alternating processes.
+"""The start page with a folder of 500 sent offers against an empty folder, in alternating processes.
 
-``pytest tests/benchmarks/test_project_list.py -s`` prints the medians. No timing is asserted.
+``pytest tests/benchmarks/test_desk.py -s`` prints the medians. No timing is asserted.
 """
 
 from __future__ import annotations
@@ -14,16 +14,16 @@ from tests.benchmarks.scale import scaled
 from tests.benchmarks.start_time import EXIT_ON_PAINT, START_PAGE, STARTS, measure_startup_ms
 from tests.support.project_folders import fill_folder
 
-FILES = scaled(2_000, 3)
+FILES = scaled(500, 3)
 _LISTED = """
 from wizard.cli import main
-from wizard.ui.pages.start import StartPage
-enable = StartPage.enable_project_list
-def enable_and_watch(page, services):
-    enable(page, services)
-    model = page.projects.model
-    model.rowsInserted.connect(lambda *_: model.rowCount() >= {rows} and drawn(None, None))
-StartPage.enable_project_list = enable_and_watch
+from wizard.ui.start.offer_table import OfferTable
+show_rows = OfferTable.show_rows
+def show_and_watch(table, rows, **options):
+    show_rows(table, rows, **options)
+    if len(rows) >= {rows}:
+        drawn(None, None)
+OfferTable.show_rows = show_and_watch
 main([])
 """
 

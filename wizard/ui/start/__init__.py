@@ -1,0 +1,1 @@
+"""The parts of the start page: the first launch, and the seller's desk."""
