@@ -66,8 +66,8 @@ PRIVATE_VALUES = {
     "cost": PrivateValue(
         amount_spellings(COST),
         {SELLER, ORDER},
-        "Price.unconverted_cost Price.purchase_net PositionTerms.purchase_net ServerPrice.purchase_net ServerPrice.known_cost_net "
-        "PricedPart.purchase_net",
+        "Price.purchase_net PositionTerms.purchase_net ServerPrice.purchase_net ServerPrice.known_cost_net "
+        "PricedPart.purchase_net Price.unconverted_cost",
     ),
     "margin": PrivateValue(
         amount_spellings(MARGIN),

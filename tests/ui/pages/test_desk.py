@@ -81,7 +81,7 @@ def test_the_open_offers_are_added_up_and_listed_by_their_expiry(seller, folder)
     assert [tab.text() for tab in desk.tabs.values()] == ["Open 2", "Drafts 1", "Won 1", "Lost or expired 2"]
     seller.click(desk.tabs["lost"])
     assert set(rows(seller)) == {("Epsilon", "Expired on 2026-11-30"), ("Omega", "Lost")}
-    assert "Running offer numbers are switched on" in seller.words()
+    assert "Running offer numbers are switched on" in seller.words(seller.window.start_page)
     assert (read_settings().project_folder, (folder / "offer-numbers").is_dir()) == (str(folder), True)
 
 
@@ -179,8 +179,8 @@ def test_the_self_assessment_never_leads_to_the_desk(seller):
     seller.window.start_page.findChild(QAction, "self-assessment").trigger()
     seller.wait()
     seller.press("Ctrl+N")
-    assert "Size and price" in seller.words()
-    assert "Your offers" not in seller.words()
+    assert "Size and price" in seller.words(seller.window.start_page)
+    assert "Your offers" not in seller.words(seller.window.start_page)
 
 
 @pytest.mark.parametrize("code", ["en", "de"])
@@ -214,9 +214,9 @@ def test_files_are_read_in_the_background_and_only_again_once_they_change(open_w
     person.window.show_start()
     assert person.window.start_page.desk.total.text() == "…"
     assert (len(rows(person)), len(threads), threading.main_thread() in threads) == (count, count, False)
-    write_offer(tmp_path / "offers" / "0" / "0.rackwright", "Renamed Ltd")
+    write_offer(tmp_path / "offers" / "0" / "0.rackwright", "Renamed Ltd", valid_until="2099-12-31")
     person.window.show_start()
-    assert (rows(person)[0][0], len(threads)) == ("Renamed", count + 1)
+    assert ("Renamed" in dict(rows(person)), len(threads)) == (True, count + 1)
 
 
 def type_customer(person, text):

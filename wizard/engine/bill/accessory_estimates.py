@@ -121,6 +121,7 @@ def estimate_line(key: str, server: BillLine, text: Text, unit_net: Decimal) -> 
         price_indicative=False,
         list_net=None,
         purchase_net=None,
+        purchase=None,
         catalogue_net=None,
         rack_units=0,
         at_cost=False,
