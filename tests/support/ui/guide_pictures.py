@@ -5,7 +5,9 @@ from __future__ import annotations
 import os
 import tempfile
 from collections.abc import Iterator
+from contextlib import chdir
 from dataclasses import dataclass, replace
+from datetime import timedelta
 from pathlib import Path
 from typing import Final, cast
 from unittest import mock
@@ -15,6 +17,7 @@ from PySide6.QtWidgets import QAbstractButton, QApplication, QLabel, QWidget
 
 from tests.support import tutorial
 from tests.support.documents import sample
+from tests.support.project_folders import sent_project, write_offer
 from tests.support.tender.schedules import write_example_form
 from tests.support.ui import fakes
 from tests.support.ui.person import displayed_text, wait_for_pending_steps
@@ -26,6 +29,7 @@ from wizard.assets import AssetKind, asset_folder
 from wizard.documents.drawings.scene import Label
 from wizard.flow.steps import StepId
 from wizard.model.inputs.answers import with_answers
+from wizard.model.inputs.held_subscriptions import anniversary
 from wizard.persistence.languages import language
 from wizard.project.examples import sample_files
 from wizard.ui.drill.tool import DrillTool
@@ -98,15 +102,48 @@ def _open_window(theme: Theme, code: str, size: tuple[int, int]) -> MainWindow:
     return window
 
 
+def _desk_picture(window: MainWindow, folder: Path) -> Iterator[GuidePicture]:
+    services = window.session.services
+    today = services.today()
+    customers = (
+        "Fantasia Metal Works",
+        "Imaginary Instruments",
+        "Example Logistics",
+        "Sample Clinic",
+        "Fictional Foods",
+    )
+    for number, (customer, days, total) in enumerate(
+        zip(customers, (1, 5, 12, 20, 29), (94, 215, 37, 180, 64), strict=True)
+    ):
+        terms = {"valid_until": str(today + timedelta(days=days)), "total_net": f"{total * 1003}.00"}
+        write_offer(
+            folder / "Offers" / f"{number}.rackwright", customer, number=f"AN-{today.year}-{number + 31:04}", **terms
+        )
+    sold = anniversary(today + timedelta(days=40), -sent_project().revisions[0].years)
+    write_offer(folder / "Offers" / "won.rackwright", "Example Hotels", date=str(sold), outcome="accepted")
+    window.resize(1280, 520)
+    with chdir(folder):  # The picture must not name a folder of this computer.
+        services.preferences.set("project_folder", "Offers")
+        window.show_start()
+        wait_while(lambda: window.session.offer_files.busy)
+        wait_for_pending_steps(window)
+    yield GuidePicture("desk", window.start_page, 680)
+    services.preferences.set("project_folder", "")
+    window.resize(*_WINDOW_SIZE)
+
+
 def guide_pictures(qapp: QApplication, theme: Theme, code: str) -> Iterator[GuidePicture]:
     """Yield each guide picture while its widget is on screen."""
     # A closed window may still be writing its cache into the folder.
     temporary = tempfile.TemporaryDirectory(ignore_cleanup_errors=True)
     with temporary as folder, mock.patch.dict(os.environ, RACKWRIGHT_CONFIG=folder):
         window = _open_window(theme, code, _WINDOW_SIZE)
+        window.resize(1280, 700)
         window.show_start()
         wait_for_assessment(qapp, window)
+        window.start_page.show_prices()
         yield GuidePicture("start", window.start_page, 680)
+        yield from _desk_picture(window, Path(folder))
         yield from _tutorial_pictures(qapp, window, code)
         yield from _variation_pictures(qapp, window, code)
         yield from _price_list_pictures(window)
