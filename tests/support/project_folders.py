@@ -31,10 +31,11 @@ def _sent_text() -> str:
     return project_text(sent_project())
 
 
-def write_offer(path: Path, customer: str, *, draft: bool = False, **revision: str) -> Path:
+def write_offer(path: Path, customer: str, *, draft: bool = False, title: str = "", **revision: str) -> Path:
     """Write a sent offer with some fields of its revision replaced, or a draft."""
     data = json.loads(_sent_text())
     data["customer"]["name"] = customer
+    data["title"] = title or data["title"]
     data["revisions"][0].update(revision)
     if draft:
         del data["revisions"]

@@ -31,12 +31,13 @@ from wizard.flow.steps import StepId
 from wizard.model.inputs.answers import with_answers
 from wizard.model.inputs.held_subscriptions import anniversary
 from wizard.persistence.languages import language
-from wizard.project.examples import sample_files
+from wizard.project.examples import PROJECT_TEMPLATES, sample_files
 from wizard.ui.drill.tool import DrillTool
 from wizard.ui.prices.tool import PricesTool
 from wizard.ui.shell.window import MainWindow
 from wizard.ui.tender.tool import TenderTool
 from wizard.ui.text import i18n
+from wizard.ui.text.i18n import localise
 from wizard.ui.theme import Theme, ThemeMode
 from wizard.ui.widgets.graphics.drawing import SceneWidget
 from wizard.ui.widgets.results.device_board import DeviceBoard
@@ -116,6 +117,7 @@ def _desk_picture(window: MainWindow, folder: Path) -> Iterator[GuidePicture]:
         zip(customers, (1, 5, 12, 20, 29), (94, 215, 37, 180, 64), strict=True)
     ):
         terms = {"valid_until": str(today + timedelta(days=days)), "total_net": f"{total * 1003}.00"}
+        terms["title"] = localise(PROJECT_TEMPLATES[number + 2].title)
         write_offer(
             folder / "Offers" / f"{number}.rackwright", customer, number=f"AN-{today.year}-{number + 31:04}", **terms
         )

@@ -16,7 +16,7 @@ from wizard.ui import theme
 from wizard.ui.models.grid import AnyModelIndex
 from wizard.ui.models.records import RecordColumn, RecordsModel
 from wizard.ui.runtime.exception_guard import guard_exceptions
-from wizard.ui.start.offer_rows import AMOUNT, NAME, STATUS, OfferRow
+from wizard.ui.start.offer_rows import AMOUNT, NAME, NUMBER, STATUS, OfferRow
 from wizard.ui.text.i18n import localise, tr
 from wizard.ui.widgets.base import create_button
 from wizard.ui.widgets.tables.table_view import CellPainter, TableView
@@ -24,6 +24,9 @@ from wizard.ui.widgets.tables.table_view import CellPainter, TableView
 _ROW_HEIGHT: Final = 39
 _MIN_VISIBLE_ROWS: Final = 4
 _PADDING: Final = 9
+_NUMBER_WIDTH: Final = 140
+_LONG_NUMBER_WIDTH: Final = 180
+_RUNNING_NUMBER_LENGTH: Final = len("AN-2027-0001")
 _ACTION_TITLES: Final = {
     "won": Text("Won"),
     "lost": Text("Lost"),
@@ -41,9 +44,9 @@ class _OfferModel(RecordsModel[OfferRow]):
         self._currency: str | None = None
         columns: list[RecordColumn[OfferRow]] = [
             RecordColumn(Text("Customer and project"), _full_name, format_tooltip=_name_and_path),
-            RecordColumn(Text("Offer number"), lambda row: row.number, 176),
+            RecordColumn(Text("Offer number"), lambda row: row.status if row.is_marked else row.number, _NUMBER_WIDTH),
             RecordColumn(Text("Net"), lambda row: row.amount(self._currency), 112, numeric=True),
-            RecordColumn(Text("Expires"), lambda row: row.status, 336),
+            RecordColumn(Text("Expires"), lambda row: "" if row.is_marked else row.status, 280),
         ]
         super().__init__(columns, parent)
 
@@ -70,7 +73,7 @@ class _OfferModel(RecordsModel[OfferRow]):
             return super().data(index, role)
         if row.has_problem or (index.column() == STATUS and row.entry.expires_soon):
             return theme.colour("amber")
-        if index.column() == STATUS and row.entry.state == "accepted":
+        if index.column() == (NUMBER if row.is_marked else STATUS) and row.entry.state == "accepted":
             return theme.colour("accent")
         return theme.colour("ink" if index.column() in (NAME, AMOUNT) else "quiet")
 
@@ -158,6 +161,8 @@ class OfferTable(TableView):
     def show_rows(self, rows: Sequence[OfferRow], *, are_open: bool) -> None:
         """Replace the rows. Until the user selects one, the first is current."""
         self.rows.show_rows(rows, are_open=are_open)
+        has_long_numbers = any(len(row.entry.summary.number) > _RUNNING_NUMBER_LENGTH for row in rows)
+        self.setColumnWidth(NUMBER, _LONG_NUMBER_WIDTH if has_long_numbers else _NUMBER_WIDTH)
         if not self.currentIndex().isValid():
             self.setCurrentIndex(self.rows.index(0, 0))
         self._place_buttons()
@@ -170,7 +175,7 @@ class OfferTable(TableView):
             return ["orders", "undo"] if row.is_marked else ["orders"]
         if row.is_marked:
             return ["undo"]
-        return {"sent": ["won", "lost"], "expired": ["won", "lost"], "declined": ["won"]}.get(entry.state, [])
+        return {"sent": ["won", "lost"], "expired": ["won"], "declined": ["won"]}.get(entry.state, [])
 
     def _hover(self, index: QModelIndex) -> None:
         self._hovered = QPersistentModelIndex(index)
