@@ -13,7 +13,7 @@ from tests.support.ui.waiting import wait_while
 from wizard import app
 from wizard.persistence.catalogues import read_catalogue
 from wizard.persistence.settings import read_settings
-from wizard.ui.offer.documents.prices import PricesRow
+from wizard.ui.offer.documents.prices import SubscriptionPricesRow
 from wizard.ui.offer.subscription_form import SubscriptionForm
 
 pytestmark = pytest.mark.slow
@@ -30,7 +30,7 @@ def seller(open_window):
 def prices_row(person):
     assert wait_while(lambda: person.window._rebuild_scheduler.busy)
     person.wait()
-    return next(row for row in person.window.content.findChildren(PricesRow) if row.isVisible())
+    return next(row for row in person.window.content.findChildren(SubscriptionPricesRow) if row.isVisible())
 
 
 def saved_price(part_id):
