@@ -311,8 +311,8 @@ def test_a_request_without_prices_is_refused(tmp_path):
 
 def test_an_added_row_leaves_the_sellers_item_alone_and_loading_twice_adds_nothing(tmp_path):
     deal = deal_of(30)
-    deal.apply(add_position(deal.project, "Freight", group="other", purchase_net=70, price_source="returned.csv"))
     table = SupplierFile(deal.offer, tmp_path).add("Freight", 1, 280).add("Freight", 2, 40).table()
+    deal.apply(add_position(deal.project, "Freight", group="other", purchase_net=70, price_source="returned.csv"))
     review, steps = use(deal, table)
     assert own_items(deal) == [("Freight", 70), ("Freight", 280), ("Freight", 40)]
     assert "already has an item" in warnings_of(review.added[0])
@@ -327,9 +327,10 @@ def test_an_added_row_leaves_the_sellers_item_alone_and_loading_twice_adds_nothi
 
 def test_a_later_answer_replaces_the_earlier_items_but_keeps_their_text_and_selling_price(tmp_path):
     deal = deal_of(30)
-    use(deal, SupplierFile(deal.offer, tmp_path).add("Warranty", 4, 600).add("Freight", 1, 280).table())
+    requested = deal.offer
+    use(deal, SupplierFile(requested, tmp_path).add("Warranty", 4, 600).add("Freight", 1, 280).table())
     deal.apply(change_position(deal.project, deal.offer.lines[-1], text="Delivery", unit_net=500))
-    review, _ = use(deal, SupplierFile(deal.offer, tmp_path).add("Freight", 1, 300).table())
+    review, _ = use(deal, SupplierFile(requested, tmp_path).add("Freight", 1, 300).table())
     assert own_items(deal) == [("Delivery", 300)]
     assert deal.offer.lines[-1].net == 500
     (warranty,) = review.leaving

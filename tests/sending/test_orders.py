@@ -11,7 +11,9 @@ from tests.support.commands import run_command
 from tests.support.days import DAY
 from tests.support.deals import SIZER, Deal, deal_of
 from tests.support.features import project_with, seeded_triples
+from wizard.api import change_project, follow_up
 from wizard.documents.offer.supplier_request import supplier_request
+from wizard.model.inputs.held_subscriptions import anniversary
 from wizard.model.parts.price_mapping import PriceMapping
 from wizard.model.values.exchange import ExchangeRate, ExchangeRates
 from wizard.model.values.faults import InputFault
@@ -38,6 +40,7 @@ ITEMS = [
     },
     {"id": "own-2", "text": "Workshop", "group": "services", "quantity": 1, "purchase_net": 500, "unit_net": 1200},
     {"id": "own-3", "text": "Second firewall", "group": "other", "quantity": 1, "unit_net": 900, "kind": "optional"},
+    {"id": "own-4", "text": "Monitoring", "group": "other", "quantity": 1, "unit_net": 90, "per": "month"},
 ]
 
 
@@ -83,6 +86,7 @@ def assert_orders_cost_what_the_offer_does(deal):
     lines = {line.position: line for line in offer.lines}
     costs = [cost for cost in offer.costing.lines if cost.counted and lines[cost.position].group != "services"]
     expected = sum((cost.cost_net or 0) * (offer.years if cost.per == "year" else 1) for cost in costs)
+    costs = [cost for cost in costs if lines[cost.position].key != "own-4"]
     rows = [row for rows in orders_of(deal).values() for row in rows]
     total = sum(
         row.quantity * to_cents(row.cost * (RATE if row.currency == "USD" else 1)) * (row.years or 1)
@@ -105,7 +109,7 @@ def test_each_supplier_has_its_numbers_and_costs_in_its_own_currency(deal, sizer
     firewall = next(row for row in orders["North"] if row.supplier_number == "FW-1")
     assert (firewall.number, firewall.total, firewall.description) == ("FW-100", 1400, "Firewall for Customer")
     assert {row.years for row in orders["North"]} == {None, deal.offer.years}
-    assert not any(words in str(orders) for words in ("Workshop", "Second firewall", "Example Works"))
+    assert not any(words in str(orders) for words in ("Workshop", "Monitoring", "Second firewall", "Example Works"))
 
 
 def test_an_offer_in_another_currency_orders_in_the_suppliers(deal):
@@ -163,3 +167,17 @@ def test_orders_need_an_accepted_revision(deal):
 def test_the_request_has_the_purchased_articles_but_not_the_sellers_work(deal):
     texts = [str(line.text) for line in supplier_request(deal.offer, ENGLISH).lines if line.own]
     assert texts == ["Firewall for Customer"]
+
+
+def test_the_order_for_a_renewed_article_states_its_period(sizer):
+    licence = {**ITEMS[0], "text": "Endpoint licence", "per": "year"}
+    due = anniversary(DAY, 1)
+    sale = won(deal_of(6, offer__positions=[licence], budget__subscription_years=1).use_prices(sizer))
+    renewal = Deal(change_project(follow_up(sale, due, sizer), {"existing.renewal_only": True}), sizer)
+    row = next(row for row in orders_of(renewal)["North"] if row.supplier_number == "FW-1")
+    assert f"Renewal of 2: {ENGLISH.day(due)} to " in row.description
+
+
+def test_an_added_article_has_no_guessed_site(sizer):
+    orders = orders_of(deal_of(20, "standby", offer__positions=ITEMS).use_prices(sizer))
+    assert [row.site for row in orders["North"] if row.supplier_number == "FW-1"] == ["to be advised"]

@@ -6,7 +6,7 @@ from dataclasses import replace
 from pathlib import PurePath
 from typing import Final
 
-from wizard.model.inputs.offer_terms import PositionTerms
+from wizard.model.inputs.offer_terms import WORK_HEADINGS, PositionTerms
 from wizard.model.inputs.project import Revision
 from wizard.model.results.bill import BillLine, Purchase
 from wizard.model.results.line_keys import SPARES_SUFFIX, line_keys
@@ -53,12 +53,14 @@ def find_purchases(offer: Offer, sent: Revision) -> tuple[Offer, dict[str, Purch
 
 
 def _is_bought(priced: PricedLine) -> bool:
-    """Return whether a position is an article, or work that a supplier has priced."""
+    """Return whether a position is an article, or has a cost that is not that of the seller's own work."""
     line = priced.line
     if not (line.counted and line.priced and line.quantity):
         return False
-    is_from_supplier = line.own and bool(line.price_source) and priced.purchase_net is not None
-    return line.is_article or line.completes_server or is_from_supplier
+    if line.is_article or line.completes_server:
+        return True
+    is_work = line.group in WORK_HEADINGS or bool(line.services)
+    return line.own and bool(priced.purchase_net) and (bool(line.price_source) or not is_work)
 
 
 def _is_bought_whole(server: PricedServer) -> bool:

@@ -21,6 +21,7 @@ from wizard.model.results.assessment import ASSESSMENT_ADAPTER
 from wizard.model.results.change_pricing import Change
 from wizard.model.values.text import ENGLISH, Text
 from wizard.persistence.projects import write_project
+from wizard.ui.shell import look_ahead
 
 pytestmark = pytest.mark.slow
 
@@ -104,9 +105,10 @@ def act(person, dice):
 
 @pytest.mark.thinned(first=2)
 @pytest.mark.parametrize("seed", range(example_count(3)))
-def test_the_settled_window_has_the_figures_of_a_fresh_sizing(open_window, tmp_path, seed):
+def test_the_settled_window_has_the_figures_of_a_fresh_sizing(open_window, tmp_path, seed, monkeypatch):
     dice = random.Random(seed)
-    person = open_window(replace(build_services(), today=lambda: DAY))
+    monkeypatch.setattr(look_ahead, "_REST_MS", 0)  # Every action then meets idle work.
+    person = open_window(replace(build_services(), today=lambda: DAY, looks_ahead=seed % 2 == 1))
     session = person.session
     session.open(project_with_old_hosts(), None)
     for _ in range(12):

@@ -18,6 +18,7 @@ from wizard.documents.workbook.order_list import delivery_site, describe_order_i
 from wizard.documents.workbook.styles import MONEY_FORMAT, empty_workbook
 from wizard.documents.workbook.writer import WorkbookWriter, Worksheet
 from wizard.model.results.bill import Purchase
+from wizard.model.results.renewal import Renewal
 from wizard.model.sales.offer import OfferLine
 from wizard.model.sales.order_list import OrderItem, order_items
 from wizard.model.values.money import ZERO, to_cents
@@ -77,15 +78,15 @@ def _row_of(source: DocumentSource, item: OrderItem, purchase: Purchase) -> Orde
     line = item.article_line
     years = source.offer.years if line.per == "year" else None
     total = None if purchase.cost is None else to_cents(item.quantity * purchase.cost) * (years or 1)
-    description = describe_order_item(source, item)
+    texts = [describe_order_item(source, item), *map(source.formatter.render, _describe_renewals(source, item))]
     if not (purchase.number or item.is_ocp) and (example := example_product(line)):
-        description += f" · {source.formatter.render(Text('{label}: {text}', label=Text('For example'), text=example))}"
+        texts.append(source.formatter.render(Text("{label}: {text}", label=Text("For example"), text=example)))
     return OrderRow(
         # The catalogue's numbers are those of the PCIe card.
         supplier_number="" if item.is_ocp else purchase.number,
         number="" if item.is_ocp else line.article.number,
-        description=description,
-        site=delivery_site(source, item) if len(source.offer.design.locations) > 1 else "",
+        description=" · ".join(texts),
+        site=_describe_site(source, item),
         quantity=item.quantity,
         unit=unit_label(source, line),
         years=years,
@@ -93,6 +94,27 @@ def _row_of(source: DocumentSource, item: OrderItem, purchase: Purchase) -> Orde
         total=total,
         currency="" if total is None else purchase.currency,
     )
+
+
+def _describe_site(source: DocumentSource, item: OrderItem) -> str:
+    """Name the site if there are several. A custom item has none, so the seller must tell the supplier."""
+    if len(source.offer.design.locations) <= 1:
+        return ""
+    site = delivery_site(source, item)
+    return site if site or item.article_line.per == "year" else source.formatter.render(Text("to be advised"))
+
+
+def _describe_renewals(source: DocumentSource, item: OrderItem) -> Iterator[Text]:
+    """Yield the quantities and periods that a custom item renews, so that the supplier starts no new term."""
+    offer = source.offer
+    for line in (line for line in item.lines if line.own):
+        left = line.count
+        for contract in offer.project.existing.contracts:
+            if contract.key == line.key and contract.renew and contract.due is not None and left:
+                renewed = min(left, contract.quantity)
+                left -= renewed
+                period = Renewal(contract, contract.due, offer.years, is_overdue=contract.due < offer.date).period
+                yield Text("Renewal of {n:number}: {period}", n=renewed, period=period)
 
 
 def order_csv(source: DocumentSource, rows: Sequence[OrderRow]) -> bytes:

@@ -46,7 +46,7 @@ class _OfferModel(RecordsModel[OfferRow]):
             RecordColumn(Text("Customer and project"), _full_name, format_tooltip=_name_and_path),
             RecordColumn(Text("Offer number"), lambda row: row.status if row.is_marked else row.number, _NUMBER_WIDTH),
             RecordColumn(Text("Net"), lambda row: row.amount(self._currency), 112, numeric=True),
-            RecordColumn(Text("Expires"), lambda row: "" if row.is_marked else row.status, 280),
+            RecordColumn(Text("Expires"), lambda row: "" if row.is_marked else row.status, 304),
         ]
         super().__init__(columns, parent)
 

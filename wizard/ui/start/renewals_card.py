@@ -15,7 +15,6 @@ from wizard.ui.start.offer_rows import format_sums
 from wizard.ui.text.i18n import escape_tooltip, tr
 from wizard.ui.widgets.base import Card, clear_layout, create_button, create_label, create_separator, show_immediately
 from wizard.ui.widgets.results.figure_button import ElidedLabel
-from wizard.ui.widgets.wrapping_row import WrappingRow
 
 _ROWS_AT_A_TIME: Final = 6
 
@@ -42,7 +41,8 @@ class RenewalsCard(Card):
         self._more.clicked.connect(self._show_more)
         self._more.hide()
         self.add(create_label(title, "small-label", wrap=True))
-        self.add(WrappingRow([self.total, self._basis], gaps=(12, 0)))
+        self.add(self.total)
+        self.add(self._basis)
         self.body.addSpacing(6)
         self.body.addLayout(self._rows)
         self.add(self._more)
