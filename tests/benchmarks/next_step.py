@@ -65,17 +65,17 @@ def show(window, step):
     return process_time() - started
 
 
-def walk(window, growth):
+def walk(window, growth, steps):
     show(window, StepId.WORKLOAD)
     edit(window, growth)
     seconds = []
-    for step in STEPS:
+    for step in steps:
         rest(window)
         seconds.append(show(window, step))
     return seconds
 
 
-def main(path):
+def main(path, count):
     application = QApplication([])
     prioritise_gui()
     load_fonts(application)
@@ -83,8 +83,8 @@ def main(path):
     window = MainWindow(_StartupServices(), Theme(application, ThemeMode.LIGHT))
     window.show()
     window.session.open(read_project(path), None)
-    first = walk(window, 11)
-    later = walk(window, 12)
+    first = walk(window, 11, STEPS[:count])
+    later = walk(window, 12, STEPS[:count])
     seconds = {"first visits": sum(first), "later visits": sum(later)}
     show(window, StepId.WORKLOAD)
     edit(window, 13)
@@ -92,14 +92,14 @@ def main(path):
     edit(window, 14)
     show(window, StepId.SITES)
     edits = []
-    for growth in range(15, 19):
+    for growth in range(15, 15 + count):
         run_events(_REST_MS)
         edits.append(edit(window, growth))
         wait_for_prices(window)
     seconds["an edit after a pause"] = min(edits)
-    print(json.dumps({"seconds": seconds, "MB": peak_megabytes(), "steps": [first, later]}))
+    print(json.dumps({"seconds": seconds, "MB": peak_megabytes()}))
     window.workbench.shut_down()
 
 
 if __name__ == "__main__":
-    main(Path(sys.argv[1]))
+    main(Path(sys.argv[1]), int(sys.argv[2]))

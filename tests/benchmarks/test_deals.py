@@ -4,7 +4,7 @@ import json
 
 import pytest
 
-from tests.benchmarks.checkouts import ROOT, command_seconds, print_ratios, start_script
+from tests.benchmarks.checkouts import ROOT, command_seconds, print_ratios, start_script, start_shared_script
 from tests.benchmarks.commands import measure_command, needs_peak_memory, run_command
 from tests.benchmarks.deal_files import fastest, vm_rows, write_deal
 from tests.benchmarks.runs import RUNS, print_runs
@@ -82,6 +82,20 @@ def test_edit_against_the_baseline(baseline, tmp_path, case):
     print_ratios(f"Edit, {case}, now and in {baseline.name}", current, earlier)
     print(f"Peak memory: {here[0]['MB']:.0f} and {there[0]['MB']:.0f} MB")
     assert current.keys() == earlier.keys()
+
+
+@pytest.mark.parametrize("case", scaled(["imported hosts that are not kept", "seller's list"], ["typed list"]))
+def test_next_step_against_the_baseline(baseline, tmp_path, case):
+    def usage(checkout, name):
+        path = write_edited_deal(checkout, tmp_path / name, case)
+        with start_shared_script(checkout, path.parent, "next_step.py", path, scaled("5", "1")) as script:
+            return json.loads(script.stdout.read())
+
+    current = usage(ROOT, "now")
+    earlier = usage(baseline, "earlier")
+    print_ratios(f"Next, {case}, now and in {baseline.name}", current["seconds"], earlier["seconds"])
+    print(f"Peak memory: {current['MB']:.0f} and {earlier['MB']:.0f} MB")
+    assert current["seconds"].keys() == earlier["seconds"].keys()
 
 
 @pytest.mark.parametrize(("vms", "branches", "steps"), scaled([(60, 0, 100), (60, 49, 100)], [(5, 0, 1)]))

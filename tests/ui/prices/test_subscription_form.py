@@ -5,6 +5,7 @@ from datetime import date
 from pathlib import Path
 
 import pytest
+from PySide6.QtWidgets import QPushButton
 
 from tests.support.deals import deal_of
 from tests.support.ui.at_offer import open_documents
@@ -40,9 +41,9 @@ def saved_price(part_id):
 def test_the_amber_row_leads_to_the_form_and_the_offer_follows(seller):
     open_documents(seller)
     row = prices_row(seller)
-    assert (row._mark.text(), row.points) == ("!", []), "a budgetary quote can still be finalised"
+    assert (row.mark.text(), row.points) == ("!", []), "a budgetary quote can still be finalised"
     before = seller.session.assessment.chosen
-    seller.click(row.renew_button)
+    seller.click(seller.found(QPushButton, "renew-subscriptions"))
     form = seller.window.findChild(SubscriptionForm)
     assert [field.text() for field in form.amounts.values()][:2] == ["120.00", "370.00"]
     form.amounts["pve-basic-1"].setText("three")
@@ -51,7 +52,7 @@ def test_the_amber_row_leads_to_the_form_and_the_offer_follows(seller):
     form.amounts["pve-basic-1"].setText("390")
     form.save_button.click()
     row = prices_row(seller)
-    assert (row._mark.text(), row.renew_button.isVisible()) == ("", False)
+    assert (row.mark.text(), row.questions) == ("✓", [])
     assert (saved_price("pve-basic-2").net, saved_price("pve-basic-2").valid_until) == (780, date(2028, 2, 15))
     after = seller.session.assessment.chosen
     sockets = sum(line.quantity for line in before.bill if line.part == "pve-basic-1")
@@ -59,14 +60,12 @@ def test_the_amber_row_leads_to_the_form_and_the_offer_follows(seller):
     assert after.price.total_net == before.price.total_net + 3 * 20 * sockets
 
 
-def test_a_bill_names_its_list_without_an_alarm(seller):
+def test_a_bill_says_that_its_list_has_expired_but_is_not_blocked(seller):
     open_documents(seller)
     seller.session.documents.choose("bill")
     seller.session.documents.order_changed.emit()
     row = prices_row(seller)
-    assert not row._mark.isVisible()
-    assert row._title.property("level") != "warning"
-    assert row._notes.text() == "The bundled Proxmox prices were valid until 10 January 2027."
+    assert (row.summary.text().replace("\xa0", " "), row.points) == ("They expired on 10 January 2027.", [])
 
 
 def test_the_list_of_parts_has_the_same_form(seller):

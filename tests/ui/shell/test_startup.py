@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 from PySide6.QtCore import QMimeData, QPointF, Qt, QUrl
-from PySide6.QtGui import QDropEvent
+from PySide6.QtGui import QAction, QDropEvent
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QPushButton
 
@@ -58,8 +58,8 @@ def drop_example(window: MainWindow) -> None:
 
 
 def open_first_example(window: MainWindow) -> None:
-    for name in ("start-examples", "template-branch-shop"):
-        QTest.mouseClick(window.findChild(QPushButton, name), Qt.MouseButton.LeftButton)
+    window.findChild(QAction, "start-examples").trigger()
+    window.findChild(QPushButton, "template-branch-shop").click()
 
 
 OPEN_ACTIONS: dict[str, Callable[[MainWindow], object]] = {
@@ -93,7 +93,7 @@ def test_each_action_works_immediately_after_startup(begin: StartWindow, name: s
 def test_preloading_starts_automatically_and_moves_no_tile(begin: StartWindow) -> None:
     window = begin()
     assert wait_while(lambda: window._needs_preload)
-    tile = window.findChild(QPushButton, "start-picture")
+    tile = window.start_page.main_button
     position = tile.mapToGlobal(tile.rect().center())
     QTest.mousePress(tile, Qt.MouseButton.LeftButton)
     assert wait_while(lambda: not window.start_page.foot.title.text())
