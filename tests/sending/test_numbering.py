@@ -93,7 +93,9 @@ def test_the_outermost_register_counts(register, tmp_path):
 def test_four_processes_and_a_killed_one_get_different_numbers(register):
     def start(count, fate):
         command = [sys.executable, "-c", SCRIPT, str(register), str(count), fate, STEM]
-        return subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True, cwd=Path.cwd())
+        return subprocess.Popen(
+            command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, encoding="utf-8", cwd=Path.cwd()
+        )
 
     processes = [start(1, "killed"), *(start(50, "lives") for _ in range(4))]
     for process in processes:

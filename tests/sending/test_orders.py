@@ -135,8 +135,8 @@ def test_a_server_with_a_typed_cost_is_ordered_whole_and_not_from_the_lists_supp
 
 
 def test_a_typed_cost_goes_to_the_supplier_that_it_names(deal):
-    switch = next(line for line in deal.offer.lines if line.part.startswith("sw-"))
-    deal.apply(change_position(deal.project, switch, purchase_net=Decimal(111), price_source="West, W-7"))
+    cable = next(line for line in deal.offer.lines if line.part.startswith("cable-"))
+    deal.apply(change_position(deal.project, cable, purchase_net=Decimal(111), price_source="West, W-7"))
     assert [(row.supplier_number, row.cost, row.currency) for row in orders_of(deal)["West"]] == [("W-7", 111, "EUR")]
 
 

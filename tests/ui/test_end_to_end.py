@@ -184,6 +184,6 @@ def test_exceeded_budget_is_reported(person: Person) -> None:
     step = person.step(StepId.BUDGET)
     assert step.state == "question"
     assert step.note.endswith("EUR over budget")
-    assert "Largest amounts in the offer: " in person.words()
+    assert " % of the price." in person.words()
     person.go(StepId.SITES)
     assert "over the budget of 1,000\xa0EUR" in person.window.view.panel.price_remark.text()

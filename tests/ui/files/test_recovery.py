@@ -48,7 +48,8 @@ def type_():
     window.session.navigation.offer_tab = "documents"
     window.session.documents.choose("offer")
     window.view.go_to(6)
-    QTest.keyClicks(window.focusWidget(), " " + sys.argv[1])  # The space opens the first row.
+    QTest.keyClicks(window.focusWidget(), "\\r")  # Enter opens the first row.
+    QTest.keyClicks(window.focusWidget(), sys.argv[1])
     window.view.go_to(4)
     QTest.keyClicks(window.focusWidget(), "about a lot")
 

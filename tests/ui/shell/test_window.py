@@ -346,7 +346,8 @@ def test_keys_typed_while_a_page_is_built_reach_that_page(open_window: OpenWindo
     person.session.navigation.offer_tab = "documents"
     person.session.documents.choose("offer")
     view.go_to_step(StepId.OFFER)
-    QTest.keyClicks(person.focus(), " Offer")  # The space opens the first row.
+    QTest.keyClick(person.focus(), Qt.Key.Key_Return)  # This opens the first row.
+    QTest.keyClicks(person.focus(), "Offer")
     person.rest()
     project = person.session.project
     assert project.budget.net == 4200
