@@ -104,13 +104,16 @@ def load_request(state, folder, *, by_server):
         return None
     part_at = {line.position: line.part for line in state.offer.lines}
     rows = list(request_rows(offer_source(state.customer_offer, ENGLISH, edition="request")))
-    prices = {row: _supplier_cost(parts[part_at[row.position]]) for row in rows}
+    # What the supplier added to an earlier request is in this one, and keeps its price.
+    added = {name: price for name, _, price in _ADDED_BY_SUPPLIER}
+    added_at = {line.position: added[str(line.text)] for line in state.offer.lines if str(line.text) in added}
+    prices = {row: added_at.get(row.position) or _supplier_cost(parts[part_at[row.position]]) for row in rows}
     part_costs = None
     if by_server:
         prices = _with_one_price_per_server(rows, prices)
     else:
         part_costs = {part_at[row.position]: price for row, price in prices.items()}
-        for name, quantity, price in _ADDED_BY_SUPPLIER:
+        for name, quantity, price in () if added_at else _ADDED_BY_SUPPLIER:
             rows.append(RequestRow(*[""] * len(REQUEST_TITLES))._replace(kind=name, quantity=quantity))
             prices[rows[-1]] = price
     headings = [*map(str, REQUEST_TITLES), "Unit price", "Valid until"]
@@ -144,7 +147,10 @@ def confirm_servers(state, folder):
 
 def answer_question(state, folder, *, keeps_estimates):
     questions = price_questions(state.offer)
-    if not questions:
+    waits_for_servers = "accessories" not in questions and any(
+        line.price_estimated and line.is_whole_server for line in state.offer.lines
+    )
+    if not questions or waits_for_servers:
         return None
     for answer in questions.get("accessories", next(iter(questions.values()))).answers:
         if answer.keeps_estimates == keeps_estimates:

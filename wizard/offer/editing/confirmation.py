@@ -171,7 +171,10 @@ def _confirm_accessories(project: Project, offer: Offer, on: date, *, keeps_esti
     """State that each device's price includes what no item covers."""
     kept = _estimates(offer) if keeps_estimates else []
     # The chassis of these servers must not be said to include what their estimate, now an item, supplies.
-    completed = {line.key.replace(ESTIMATE_PREFIX, "", 1) for line in kept}
+    items = [
+        line for line in offer.lines if line.completes_server and not line.is_estimate and not line.in_server_price
+    ]
+    completed = {line.key.replace(ESTIMATE_PREFIX, "", 1) for line in (*kept, *items)}
     shared_models = set(map(split_key, completed))
     estimated = {(line.group, line.location, line.server) for line in offer.lines if line.is_estimate and line.priced}
     warranty = project.offer.over(offer.particulars).warranty
