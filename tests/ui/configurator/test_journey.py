@@ -107,7 +107,7 @@ def test_the_journey_takes_at_most_30_keys(imported, tmp_path):
     open_detail(person, "alternatives")
     while person.focus().objectName() != "print-standard" and len(keys) < 30:
         press("Tab")
-    press("Space", "Ctrl+E", "Tab", "Space", "Ctrl+E")  # The offer's tile follows the bill's.
+    press("Space", "Ctrl+E", "Shift+Tab", "Space", "Ctrl+E")  # The offer's tile precedes the bill's.
     assert_exported(person, tmp_path / "offer", memory)
     assert len(keys) <= 29, "choosing the folder is one more"
 
@@ -202,6 +202,16 @@ def test_a_project_does_not_show_the_upgrades_of_the_one_before(person):  # noqa
     person.go(StepId.DESIGN)
     person.wait_for_design()
     assert not page.upgrades.isVisible()
+
+
+def test_an_upgrade_shows_no_price_of_the_design_before_an_edit(person):  # noqa: F811
+    page = show(person, example("vmware-replacement"))
+    wait_for_prices(person)
+    assert "…" not in page.upgrades.rows[0].button.text()
+    person.found(QPushButton, "plus-nodes_per_site").click()
+    page.pricer._timer.timeout.disconnect()  # The new prices must not arrive meanwhile.
+    person.wait_for_design()
+    assert [row.button.text() for row in page.upgrades.rows if row.isVisible()] == ["Add, …"] * 2
 
 
 def is_cut_off(field):

@@ -36,12 +36,14 @@ class UpgradeRow(QWidget):
         grid.addWidget(self.button, 0, 1)
         grid.addWidget(self.benefit, 1, 0, 1, 2)
 
-    def show_change(self, change: PricedChange) -> None:
+    def show_change(self, change: PricedChange, *, is_current: bool) -> None:
+        """Show an upgrade. One of the design before an edit keeps its place, but not its price."""
         self.change = change
         self.title.setText(localise(change.title))
         self.benefit.setText(f"{localise(change.details)} {localise(change.describe_side_changes())}".strip())
         price = tr("at no extra cost") if change.difference_net == 0 else format_difference(change)
-        self.button.setText(tr("Add, {price}", price=price))
+        self.button.setText(tr("Add, {price}", price=price if is_current else "…"))
+        self.setEnabled(is_current)
         self.button.setObjectName(f"upgrade-{change.key}")
         self.button.setAccessibleName(f"{self.title.text()}: {self.button.text()}")
         self.button.setAccessibleDescription(self.benefit.text())
@@ -95,8 +97,7 @@ class UpgradesCard(Card):
             self.rows.append(UpgradeRow(self._session))
             self.body.addWidget(self.rows[-1])
         for row, change in zip(self.rows, shown, strict=False):
-            row.show_change(change)
-            row.setEnabled(self._is_priced)
+            row.show_change(change, is_current=self._is_priced)
         for number, row in enumerate(self.rows):
             row.setVisible(number < len(shown))
         further = len(self._upgrades) - self._first_rows
