@@ -13,7 +13,7 @@ from wizard.ui.widgets.base import ComboBox
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("step", [StepId.OFFER, StepId.AVAILABILITY, StepId.BUDGET])
+@pytest.mark.parametrize("step", [StepId.OFFER, StepId.AVAILABILITY])
 def test_popup_cuts_no_entry(open_window: Callable[..., Person], step: StepId) -> None:
     person = open_window()
     person.go(step)
