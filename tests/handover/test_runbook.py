@@ -10,6 +10,7 @@ from ipaddress import IPv4Address
 import pytest
 
 from tests.support.handover.designs import PROJECT_DATA, cached_plan, command_blocks, handover_files, runbook_commands
+from tests.support.handover.extensions import files_of
 from tests.support.handover.migration import ERP, SIZE, VMS, csv_rows, imported_project, plan_for
 from wizard.handover.documents.folder import handover_text_files
 from wizard.model.values.text import ENGLISH
@@ -61,6 +62,21 @@ def test_iscsi_logins_are_repeated():
     assert "pvesm add iscsi san --portal 10.10.2.244 " in runbook_commands("iscsi", "pve-01")
     assert "--loginall automatic" in runbook_commands("straight", "pve-02")
     assert "pvesm add iscsi" not in runbook_commands("straight")
+
+
+@pytest.mark.parametrize("name", ["iscsi", "straight", "san-reuse"])
+def test_a_new_cluster_lets_proxmox_manage_multipath(name):
+    commands = runbook_commands(name)
+    assert commands.index("pvesh create /cluster/multipath/wwid") < commands.index("vgcreate")
+    assert "multipath -a" not in commands
+    assert ("--managed-multipath 1" in commands) == ("pvesm add iscsi" in commands)
+
+
+def test_a_running_cluster_gets_multipath_commands_for_any_release():
+    text = files_of("to-array")["runbook.md"]
+    assert "multipath -a" in text
+    assert "/cluster/multipath" not in text
+    assert "--managed-multipath" not in text
 
 
 def test_root_login_on_the_qdevice_is_allowed_only_during_the_setup():

@@ -73,6 +73,11 @@ def test_every_statement_has_a_source_a_version_and_a_verdict():
         ("The hypervisor shall provide high availability for virtual machines.", "statement/ha"),
         ("Alerts shall be sent as SNMP v3 traps.", "statement/snmp"),
         ("Administrators sign in with MFA tokens of the buyer", "two factors"),
+        ("DRS or an equivalent is required", "statement/load-balancing"),
+        ("Initial placement of VMs by load", "statement/initial-placement"),
+        ("Anbindung per NVMe-oF", "statement/nvme-over-fabrics"),
+        ("MPIO shall be supported", "statement/multipath"),
+        ("NVMe of at least 3.84 TB", "drives/protected"),
         ("The hotline shall answer in English.", None),
         ("Hot-plug power supplies", None),
     ],
@@ -96,6 +101,12 @@ def test_a_bid_is_told_what_it_lacks_and_nothing_about_another_storage():
     ceph = suggested(ceph_facts())
     assert "zfs-integrity" in single.keys() - ceph.keys()
     assert [ceph[key].verdict for key in ("ha", "import", "tape")] == ["yes", "partly", "no"]
+
+
+def test_only_previews_of_this_release_are_called_previews():
+    previews = {key for key, statement in bundled_statements().items() if "preview" in str(statement.text)}
+    assert previews == {"import", "overlay", "application-containers", "ipam", "initial-placement"}
+    assert suggested(ceph_facts())["load-balancing"].verdict == "yes"
 
 
 def check_no_yes_contradicts(offer):

@@ -7,9 +7,9 @@ from collections.abc import Iterator, Sequence
 
 from wizard.handover.documents.ceph import ceph_steps
 from wizard.handover.documents.drives import zpool_commands
+from wizard.handover.documents.multipath import cluster_multipath_step, iscsi_entry_actions
 from wizard.handover.documents.steps import (
     HANDOVER_DIR,
-    GuideLink,
     RunbookStep,
     RunbookTable,
     StepAction,
@@ -46,8 +46,8 @@ def storage_steps(cluster: Installation, plan: HandoverPlan) -> Iterator[Runbook
     if storage.kind == "external":
         yield _storage_system_step(cluster, plan)
         if storage.layout in BLOCK_PROTOCOLS:
-            yield multipath_step(cluster, cluster.nodes)
-    actions = list(_iscsi_entry_actions(cluster))
+            yield cluster_multipath_step(cluster)
+    actions = list(iscsi_entry_actions(cluster))
     actions += (action for pool in cluster.pools for action in _pool_actions(pool, cluster, plan))
     sizes = join_texts(
         Text("{name} ({size:size})", name=pool.name, size=pool.held.usable_bytes) for pool in cluster.pools
@@ -233,70 +233,6 @@ def _portal_instructions(cluster: Installation) -> Text:
         "Assign each address to the port that this node reaches on this network; if there are two, each controller "
         "gets one."
     )
-
-
-def _direct_iscsi_nodes(nodes: Sequence[Machine]) -> list[Machine]:
-    """Return the nodes that are cabled straight to the storage system, and so reach only some of its portals."""
-    return [node for node in nodes if any(leg.portals and not leg.subnet.vlan for leg in node.legs)]
-
-
-def _iscsi_entry_actions(cluster: Installation) -> Iterator[StepAction]:
-    """Yield the storage entry with which Proxmox VE keeps logging in; it needs to reach every portal."""
-    portals = [portal for leg in cluster.nodes[0].legs for portal in leg.portals]
-    if portals and not _direct_iscsi_nodes(cluster.nodes):
-        yield Text(
-            "With this entry, the nodes keep logging in if the storage system starts after them. TARGET is the iqn "
-            "name in the list of sessions; add an entry for each further name, with its portal. The system must not "
-            "announce portals that the nodes cannot reach."
-        )
-        add = f'pvesm add iscsi san --portal {portals[0]} --target "$TARGET" --content none'
-        yield run_on(cluster.nodes[0], "iscsiadm -m session", prompt_command("TARGET"), add)
-
-
-def _portal_list(node: Machine) -> str:
-    portals: list[str] = []
-    for leg in node.legs:
-        portals += leg.portals
-    return " ".join(portals)
-
-
-def multipath_step(cluster: Installation, nodes: Sequence[Machine]) -> RunbookStep:
-    """Return the step that connects nodes to the volumes of a storage system. It reboots no running node."""
-    actions: list[StepAction] = [
-        GuideLink("Proxmox VE wiki, Multipath"),
-        run_on(nodes, "apt install multipath-tools lsscsi sg3-utils"),
-    ]
-    portals = {node.name: _portal_list(node) for node in nodes}
-    for portal_list in filter(None, dict.fromkeys(portals.values())):
-        login = (
-            f"for p in {portal_list}; do",
-            "iscsiadm -m discovery -t sendtargets -p $p -o new",
-            "iscsiadm -m node -p $p -o update -n node.startup -v automatic",
-            "iscsiadm -m node -p $p --login; done",
-        )
-        actions.append(run_on((node for node in nodes if portals[node.name] == portal_list), *login))
-    if direct := _direct_iscsi_nodes(nodes):
-        job = "* * * * * root iscsiadm -m node --loginall automatic >/dev/null 2>&1"
-        actions += [
-            Text("This job repeats the login if the storage system starts after the nodes."),
-            run_on(direct, f"echo '{job}' > /etc/cron.d/iscsi-login"),
-        ]
-    lines = ["rescan-scsi-bus.sh", "lsscsi --scsi_id --size"]
-    for pool in cluster.pools:
-        lines += [prompt_command(f"WWID_{pool.name}"), f'multipath -a "$WWID_{pool.name}"']
-    lines.append("multipath -r")
-    with_reboot = [*lines, "reboot"]
-    actions += [
-        Text(
-            "Add the manufacturer’s settings to /etc/multipath.conf. The list shows each volume once per path, with "
-            "its WWID."
-        ),
-        *run_on_each((node, lines if node.running else with_reboot) for node in nodes),
-    ]
-    expected = Text("After the reboot, each volume has at least two active and ready paths.")
-    if any(node.running for node in nodes):
-        expected = Text("Each volume has at least two active and ready paths.")
-    return RunbookStep(Text("Set up multipath"), actions, expected, [run_on(nodes, "multipath -ll")])
 
 
 def _external_storage_actions(name: str, cluster: Installation) -> Iterator[StepAction]:

@@ -19,8 +19,9 @@ from wizard.handover.documents.drives import (
     zpool_add_commands,
     zpool_commands,
 )
+from wizard.handover.documents.multipath import manual_multipath_step
 from wizard.handover.documents.steps import RunbookStep, StepAction, StepWarning, prompt_command, run_on, run_on_each
-from wizard.handover.documents.storage import BLOCK_PROTOCOLS, multipath_step, storage_access_actions, zfs_entry_command
+from wizard.handover.documents.storage import BLOCK_PROTOCOLS, storage_access_actions, zfs_entry_command
 from wizard.model.delivery.handover import HandoverPlan, Installation, Machine, Pool
 from wizard.model.parts.node_group import PoolLayout
 from wizard.model.values.text import Text
@@ -97,7 +98,7 @@ def _attachment_steps(cluster: Installation, nodes: Sequence[Machine]) -> Iterat
         Text("It reports no faults and lists every node as allowed."),
     )
     if cluster.design.storage.layout in BLOCK_PROTOCOLS:
-        yield multipath_step(cluster, nodes)
+        yield manual_multipath_step(cluster, nodes)
 
 
 def _install_ceph_step(cluster: Installation, nodes: Sequence[Machine], plan: HandoverPlan) -> RunbookStep:
