@@ -65,7 +65,7 @@ def test_a_revision_with_hourly_backups_says_only_what_changed(deal):
         "The standby site takes over 24 of 60 VMs.",
         "Backup Daily, without a copy Hourly, with a copy on a second server",
         "At least 4 Mbit/s for backups",
-        "If a server fails at Shop or Depot",
+        "If a branch server fails",
     ):
         assert true in text
     for untrue in ("VMs changed", "new price", "(standby)", "A connection for backups"):
