@@ -152,7 +152,7 @@ BACKUP_PAIRS = [
     *(
         (
             ADVICE,
-            "Backups use 1 media type. Common practice is 2, such as disk and tape.",
+            "All backups are on disk. We recommend a second medium, such as tape.",
             trigger,
             TAPE,
             REMOVABLE,

@@ -155,13 +155,7 @@ def _copy_rule_gaps(rule: CopyRule, context: Context) -> Iterator[Finding]:
         )
         yield context.advice("limit", "backup.copies/too-few", text)
     if len(rule.media) < rule.media_wanted:
-        text = Text(
-            "Backups use {n:media type|media types}. Common practice is {wanted}, such as disk and tape.",
-            n=len(rule.media),
-            wanted=rule.media_wanted,
-        )
-        if rule.media == ("disk",):
-            text = Text("All backups are on disk. We recommend a second medium, such as tape.")
+        text = Text("All backups are on disk. We recommend a second medium, such as tape.")
         yield context.advice("limit", "backup.media_kinds", text)
     if rule.offsite < rule.offsite_wanted:
         key = "backup.offsite_copies/too-few"
