@@ -11,7 +11,7 @@ import pytest
 
 WORDINGS = {
     "network.ceph_gbps_minimum/site-link-too-slow": 2,
-    "cluster.room_routes": 2,  # with and without a witness
+    "cluster.room_routes": 4,  # for two sites, a ring or rooms, and with a witness
     "default.reserve_percent/shared-lvm": 2,  # for existing and for new storage
     "choice.parts_checked/rated-differently": 2,  # with and without promised figures
     "default.node_failures/one-node": 2,  # with and without a backup
