@@ -69,12 +69,14 @@ def test_a_new_cluster_lets_proxmox_manage_multipath(name):
     commands = runbook_commands(name)
     assert commands.index("pvesh create /cluster/multipath/wwid") < commands.index("vgcreate")
     assert "multipath -a" not in commands
+    assert "Proxmox guide: <https://pve.proxmox.com/pve-docs/chapter-pvesm.html>" in runbook(name)
     assert ("--managed-multipath 1" in commands) == ("pvesm add iscsi" in commands)
 
 
 def test_a_running_cluster_gets_multipath_commands_for_any_release():
     text = files_of("to-array")["runbook.md"]
     assert "multipath -a" in text
+    assert "https://pve.proxmox.com/wiki/Multipath" in text
     assert "/cluster/multipath" not in text
     assert "--managed-multipath" not in text
 

@@ -157,7 +157,6 @@ def test_single_cluster_has_no_manager_section():
     ("name", "pages"),
     [
         ("mesh", ["Full_Mesh_Network_for_Ceph_Server"]),
-        ("straight", ["Multipath"]),
         ("far", ["Stretch_Cluster"]),
         ("disk", []),
     ],
