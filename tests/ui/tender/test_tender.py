@@ -216,6 +216,7 @@ def test_a_bid_without_blockers_is_sent_as_a_revision(open_window: OpenWindow, t
     assert blockers(tool) == ""
     person.click(tool.next_button)
     person.wait()
+    person.click(person.found(QPushButton, "row-files"))
     assert "Kriterien.csv" in person.words()
     (tmp_path / "offer-numbers").mkdir()
     options = open_documents(person).card.files.options
